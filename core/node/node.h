@@ -149,16 +149,12 @@ struct NodeOptions {
   bool require_tls = true;
   /// With `require_tls`, allow a data directory that was last used with TLS to start without it.
   bool allow_tls_downgrade = false;
-  /// Offer to number the writes in the log (write_order.h). One server that does not keeps a new cluster from numbering them.
-  bool number_writes = true;
   /// With `join`: become a learner, which receives the log but does not vote until it is promoted. Raft only.
   bool learner = false;
   /// Tell watchers the rule behind each step, which costs time even while nobody watches. `trace` implies it.
   bool explain = false;
   /// The program reports every client operation to NodeCore::reporter(), and a new server starts with an empty state.
   bool reports_clients = false;
-  /// Returns true once the state machine has applied an entry that servers before 0.2.0 cannot apply. They are refused from then on.
-  std::function<bool()> requires_format_3 = [] { return false; };
   OptionNames names = {};
   /// A register's quorum sizes, which RegisterNode takes from RegisterSettings. 0: the data directory's, or else a majority.
   uint32_t read_quorum = 0;
@@ -183,20 +179,8 @@ struct NodeStatus {
     std::string problem = {};  ///< Why one of the two servers refuses the other; empty if neither does.
   };
   std::vector<Member> members;  ///< ascending by id, this one included
-  /// False while a member may still run a release that cannot apply the log entries introduced with data format 2.
-  bool all_upgraded = true;
-  /// True if a member ran such a release when it was last seen, here or by a peer. A member that nobody has seen does not count.
-  bool older_member = false;
   std::vector<Member> learners = {};  ///< The non-voting members, ascending by id. They are not in `members`.
   bool restored = false;              ///< The cluster began with another cluster's snapshot (bring_state).
-  /// True if a member ran a version before 0.2.0 when it was last seen, or has not been seen since this server was upgraded or joined.
-  bool member_without_format_3 = false;
-};
-
-/// The fields of NodeStatus that say which log entries the members can apply.
-struct MemberVersions {
-  bool older_member = false;
-  bool member_without_format_3 = false;
 };
 
 /// Why a server cannot start or go on.
@@ -258,11 +242,6 @@ class NodeCore {
   virtual void serve_http_on_peer_port(const HttpHandler& /*handler*/) {}
   /// Returns what writes this server's trace and feeds its watchers; null if there is no such thing.
   virtual native::Reporter* reporter() { return nullptr; }
-  /// Returns a part of status() cheaply enough to be called for each write.
-  virtual MemberVersions member_versions() const {
-    const NodeStatus all = status();
-    return {all.older_member, all.member_without_format_3};
-  }
   /// If this server leads, passes the leadership to a voter that answers. Ends within about a second. Done: this server does not lead.
   virtual void resign(Done done) { done({Ending::Kind::refused, kUnsupported}); }
   /// Drops a server that is joining or being added again. If it becomes a member first, it is removed.

@@ -211,7 +211,7 @@ int main(int argc, char** argv) {
   write_messages(directory + "/peer-messages.txt");
   write_greeting(directory + "/peer-greeting.bin", 4);
   write_greeting(directory + "/peer-greeting-flags.bin",
-                 native::Hello::kFormat2 | native::Hello::kFormat3 | native::Hello::kSince04);
+                 native::Hello::kRequiredFlags);
   write_storage_file(directory + "/storage-file.bin");
   write_saved_progress(directory + "/settings.txt", directory + "/progress-link.txt");
   print_exam_codes();

@@ -1,6 +1,6 @@
 """Faults that real servers have had, as edits that put them back."""
 
-from mutant import Edit, Mutant, false_in_mutant, replaced_in_mutant, true_in_mutant, unless_mutant
+from mutant import Edit, Mutant, false_in_mutant, inserted_in_mutant, replaced_in_mutant, true_in_mutant, unless_mutant
 
 HOST = "core/node/host/"
 STORE = "core/node/store/"
@@ -42,10 +42,7 @@ SERVER_MUTANTS = {
         "A joining server exits when it passes through an old configuration that lacks it.",
         "raft-both",
         {"membership"},
-        [
-            Edit(HOST + "host.cpp", "const bool has_left = ", "const bool has_left = MUTANT ? facts_.left != 0 : "),
-            Edit(HOST + "host.cpp", "if (has_left && ", "if (MUTANT ? has_left : has_left && "),
-        ],
+        [inserted_in_mutant(HOST + "host.cpp", "if (facts_.left != 0) return leave();", "removal_notifier_.advance(")],
     ),
     "missed-join": Mutant(
         "A server that was down during a join refuses the new server, even as its leader.",

@@ -2,15 +2,11 @@
 
 import os
 import socket
-import sys
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 import redis
-from real_servers import PATIENCE_SECONDS, SOURCE, ServerTestCase, eventually
-
-sys.path.append(str(SOURCE / "tests/compat"))
-from cluster import unpack_directory
+from real_servers import PATIENCE_SECONDS, ServerTestCase, eventually
 
 INCREMENTS = 50 if "PAXOSCOPE_DEEP" in os.environ else 8
 
@@ -102,22 +98,6 @@ class WatchTest(ServerTestCase):
         server = self.cluster("d", self.peer_ports(1), "--protocol", "register")[1]
         self.assert_error("the register protocol supports only GET and SET", server, "WATCH", "k")
         self.assertEqual(server.call("SET", "k", 1), "OK")
-
-    def test_watch_waits_until_every_member_has_been_upgraded(self):
-        unpack_directory(SOURCE / "tests/compat/94a3fe2/data-raft-both.json", self.scratch)
-        ports = self.peer_ports(3)
-        servers = [self.founder("d", server_id, ports, "--timeout-ms", 2000) for server_id in (1, 2)]
-        servers[0].retry("SET", "k", 1)
-        self.assert_error("TRYAGAIN WATCH is unavailable until every member", servers[0], "WATCH", "k")
-        last = self.founder("d", 3, ports)
-        last.retry("SET", "k", 2)
-        servers[1].freeze()  # The next write then shows that servers 1 and 3 have greeted each other.
-        servers[0].retry("SET", "k", 3)
-        servers[1].thaw()
-        last.kill()
-        servers[0].kill()
-        servers[0].start()  # It remembers that server 3 has been upgraded.
-        self.assertEqual(servers[0].retry("WATCH", "k"), "OK")
 
 
 if __name__ == "__main__":

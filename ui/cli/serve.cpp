@@ -229,7 +229,6 @@ int run_server(const ServeArguments& given, ServeLog& log) {
   std::error_code no_directory;
   if (!saved && (std::filesystem::is_empty(arguments.data, no_directory) || no_directory)) return log.bad_input("--restore: " + saved.error().text);
   native::StoreService store(native::unix_time_ms);
-  store.configure(*options);
   const auto protocols = (*register_protocol)->replace_in(server_protocols());
   const auto node = NodeCore::open(protocols, *options, store.machine(), nullptr);
   if (!node) return failed(log, node.error());

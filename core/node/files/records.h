@@ -20,8 +20,8 @@ enum class RecordKind : uint32_t {
   refusal,     ///< why the other side hangs up
   ask,         ///< for a state
   answer,
-  welcome,     ///< Accepts a hello. Sent only to servers that announce data format 2.
-  gossip,      ///< The addresses of servers that have moved. Sent only after a welcome.
+  welcome,     ///< Accepts a hello.
+  gossip,      ///< The addresses of servers that have moved.
   watch,       ///< Takes the place of a hello when a watcher connects. This and the next three are in live/watch_protocol.h.
   events,
   probe,

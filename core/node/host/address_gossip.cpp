@@ -14,7 +14,7 @@ void AddressGossip::exchange(ServerSet members, int64_t now_ms) {
   for (const Identity::Server& server : roster_.identity().servers) {
     const ServerId id = server.address.id;
     if (id == roster_.self()) continue;
-    if (!message.empty()) network_.send_gossip(id, message);
+    if (!message.empty()) network_.send_apart(id, RecordKind::gossip, message);
     const auto address = book_.reroute(server.address, network_.accepted(id), now_ms);
     // A removed server is not followed. But its vote counts until the configuration has changed, and one that
     // is connected may have been added again without this server's knowledge.

@@ -46,8 +46,4 @@ std::string explain_directory_conflict(ConflictParty first, ConflictParty second
                 " with its original data directory or replace it");
 }
 
-bool is_legacy_directory_refusal(std::string_view refusal) {
-  return refusal.find("its original data directory, so it has lost") != std::string_view::npos;
-}
-
 }  // namespace paxoscope::native

@@ -8,7 +8,6 @@
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 
 #include "base/types.h"
 
@@ -26,9 +25,5 @@ struct ConflictParty {
 /// does not depend on the order of the parties, so both servers log the same one. It advises replacing a
 /// server only if a running majority has outlived that server's data.
 std::string explain_directory_conflict(ConflictParty first, ConflictParty second, bool can_replace);
-
-/// Returns whether `refusal` is how releases before 0.2.0 report a mismatch. They always blame the other
-/// side.
-bool is_legacy_directory_refusal(std::string_view refusal);
 
 }  // namespace paxoscope::native

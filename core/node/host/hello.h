@@ -11,20 +11,15 @@ namespace paxoscope::native {
 
 /// Introduces the server that opened the connection.
 struct Hello {
-  static constexpr uint32_t kVersion = 1;  ///< The version of the peer protocol.
-  /// The `version` of a request to join as a learner. An older server refuses it, instead of admitting a
-  /// voter.
-  static constexpr uint32_t kJoinAsLearner = 2;
-  /// Set in `incarnation` by a server that supports data format 2. Older servers insist on the version and
-  /// the length of a hello, but ignore that field.
-  static constexpr uint32_t kFormat2 = 1u << 31;
-  /// Set in `incarnation` since version 0.2.0. The lower bits then hold the next three values instead of the
-  /// count of starts.
-  static constexpr uint32_t kFormat3 = 1u << 30;
+  static constexpr uint32_t kVersion = 1;        ///< The version of the peer protocol.
+  static constexpr uint32_t kJoinAsLearner = 2;  ///< The `version` of a request to join as a learner.
+
+  // Despite its name, `incarnation` holds the following flags and a fingerprint.
+
+  /// Every supported release sets all of these. A server of 0.6.0 needs them from each member before it
+  /// numbers its writes, accepts WATCH, and welcomes and acknowledges a connection.
+  static constexpr uint32_t kRequiredFlags = 1u << 31 | 1u << 30 | 1u << 27;
   static constexpr uint32_t kHasCommits = 1u << 29, kHasMajority = 1u << 28;  ///< See ConflictParty.
-  /// Set since version 0.4.0. The sender acknowledges the bytes that it receives and expects the same, and it
-  /// refuses removed servers under every protocol.
-  static constexpr uint32_t kSince04 = 1u << 27;
   /// Set by a register's server since version 0.7.0. `address.port` then holds its two quorum sizes. No
   /// release reads that port from a member of a register, whose members are fixed.
   static constexpr uint32_t kHasQuorums = 1u << 26;
@@ -34,12 +29,15 @@ struct Hello {
   /// These bits hold fingerprint() of the data directory that the sender has recorded for the recipient.
   static constexpr uint32_t kFingerprintMask = (1u << 24) - 1;
 
-  bool has_format_2() const { return (incarnation & kFormat2) != 0; }
-  bool has_format_3() const { return (incarnation & kFormat3) != 0; }
-  bool is_since_0_4() const { return has_format_3() && (incarnation & kSince04) != 0; }
+  /// The refusal unless is_supported(). It completes "server 2 …" or "the new server …".
+  static constexpr const char* kTooOld =
+      "runs a release older than 0.6.0, which cannot work with this one; stop it, and start it with the new "
+      "release";
+
+  bool is_supported() const { return (incarnation & kRequiredFlags) == kRequiredFlags; }
   bool is_since_0_7() const { return (incarnation & kSince07) != 0; }
   bool awaits_restore() const { return (incarnation & kAwaitsRestore) != 0; }
-  bool has_quorums() const { return has_format_3() && (incarnation & kHasQuorums) != 0; }
+  bool has_quorums() const { return (incarnation & kHasQuorums) != 0; }
   uint32_t read_quorum() const { return address.port >> 8; }
   uint32_t write_quorum() const { return address.port & 0xffu; }
   void set_quorums(uint32_t read, uint32_t write) {
@@ -57,7 +55,7 @@ struct Hello {
   std::string protocol;  ///< The protocol's ID.
   ServerId id = 0;       ///< 0 if the sender asks to join.
   ServerId to = 0;       ///< The server that the sender expects at this address.
-  uint32_t incarnation = 0;
+  uint32_t incarnation = kRequiredFlags;
   /// The random ID of the sender's data directory. A server with another one has forgotten its promises (C8).
   uint64_t folder = 0;
   ServerAddress address;  ///< Where other servers reach the sender.

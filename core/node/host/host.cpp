@@ -56,7 +56,6 @@ Result<std::unique_ptr<Host>, NodeFailure> Host::start(Startup startup, const Ho
   if (!loaded) return tl::unexpected<NodeFailure>(loaded.error());
   if (*loaded) host->paths_.count(HostPath::snapshot_loaded);
   host->restore_gate_.observe_log();
-  if (host->state_.needs_format_2()) host->formats_.require_format_2();
   // Loading a large snapshot takes time, which must not count against the replica's timeouts.
   host->clock_.start(ports.runtime.now_ms());
   host->scheduler_.wake();
@@ -96,29 +95,23 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
       backups_([this](std::string entry, Done done) { submit_unordered(std::move(entry), std::move(done)); },
                roster_.self(), state_.backup(), ports.runtime, replies_, paths_),
       restore_gate_(initial.stored.metadata.restore, state_.backup()),
-      formats_(initial.stored.metadata, options_, ports.network),
-      member_formats_(formats_, roster_, *replica_, traits_.has_log, options_, ports.network),
       quorums_(initial.quorums),
       dialer_(roster_, options_, uses_tls_, ports.network),
-      admission_(roster_, formats_, quorums_, dialer_, ports.network, traits_.reconfigures, options_.tell,
-                 paths_),
+      admission_(roster_, quorums_, dialer_, ports.network, traits_.reconfigures, options_.tell, paths_),
       gossip_(AddressBook(address(), initial.moved, initial.stored.metadata.contacts), roster_, dialer_,
               ports.network, options_.tell, paths_),
       membership_(
           roster_,
           {std::min<int64_t>(options_.patience_ms, QuorumProbe::kMaxWaitMs), limits.membership_timeout_ms},
-          [this](std::string entry, Done done) {
-            submit_membership_entry(std::move(entry), std::move(done));
-          },
+          [this](std::string entry, Done done) { submit_unordered(std::move(entry), std::move(done)); },
           [this](Done done) { submit_unordered({}, std::move(done)); },
-          [this] { return member_formats_.may_propose_conditionally(); },
           [this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime, replies_, paths_),
       reconciler_(
           roster_, ports.network,
           PeerLiveness([this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime)),
       removal_notifier_([this](Done done) { submit_unordered({}, std::move(done)); }, ports.network,
                         ports.runtime, paths_),
-      handover_(roster_.self(), !traits_.reconfigures, handover_actions(),
+      handover_(roster_.self(), handover_actions(),
                 PeerLiveness([this](ServerId to, uint64_t number) { send_probe(to, number); }, ports.runtime),
                 replies_, paths_) {}
 
@@ -142,8 +135,8 @@ void Host::stop() {
   ports_.runtime.stopped();
 }
 
-void Host::leave(HostPath reason) {
-  paths_.count(reason);
+void Host::leave() {
+  paths_.count(HostPath::left_when_refused);
   membership_.confirm_own_removal();
   options_.tell("this server was removed from the cluster; exiting");
   stop();
@@ -218,9 +211,7 @@ void Host::submit_requests(bool hold_writes, int64_t now_ms) {
   const Epoch leader = leader_epoch();
   const bool reachable = can_reach(leader);
   if (writes_.open() != 0) {
-    writes_.propose(*replica_, reachable && !hold_writes ? leader : Epoch{},
-                    member_formats_.may_number_writes());
-    if (writes_.mode() == WriteSequencer::Mode::numbered) formats_.require_format_2();
+    writes_.propose(*replica_, reachable && !hold_writes ? leader : Epoch{});
     if (writes_.waits_for_backlog() && now_ms >= next_backlog_probe_ms_) probe_backlog();
   }
   requests_.submit(*replica_, reachable);
@@ -247,7 +238,6 @@ Result<void, NodeFailure> Host::apply_committed_entries() {
   restore_gate_.observe_log();
   if (state_.applied() != before || facts_.length == facts_.decided) writes_.log_progressed();
   if (state_.applied() != before) observer_->applied(state_.applied());
-  if (state_.needs_format_2()) formats_.require_format_2();
   if (const ServerId next = applier_.take_next_leader(); next != 0) hand_over_leadership(next);
   return {};
 }
@@ -264,19 +254,17 @@ void Host::settle_requests() {
   PAXO_ASSERT(state_.applied() >= facts_.decided);
   for (const News<Payload>& news : output_.news)
     if (news.fate != Fate::placed && !news.again && !writes_.hear(news)) requests_.hear(news);
-  writes_.settle(state_.applied(), applier_.replies());
+  writes_.settle(state_.applied());
   writes_.observe_log(state_.applied(), facts_.length);
   requests_.settle(state_.applied(), applier_.replies());
 }
 
 void Host::maintain_peers(int64_t now_ms) {
   if (now_ms >= gossip_.deadline_ms()) {
-    formats_.enforce_format_3();
-    formats_.report_older(member_formats_.servers(), member_formats_.servers());
     gossip_.exchange(members(), now_ms);
-    if (now_ms >= next_silence_check_ms_ && options_.number_writes) {
+    if (now_ms >= next_silence_check_ms_) {
       next_silence_check_ms_ = now_ms + PeerNetwork::kSilenceCheckMs;
-      for (const ServerId id : servers_in(ports_.network.replace_silent(~formats_.before_0_4()))) {
+      for (const ServerId id : servers_in(ports_.network.replace_silent())) {
         paths_.count(HostPath::silent_connection_replaced);
         if (contains(roster_.wanted(), id))
           options_.tell(concat("server ", id, " has stopped acknowledging data; reconnecting"));
@@ -290,16 +278,12 @@ void Host::write_wal(int64_t now_ms) {
   if (roster_.take_changed()) wal_.metadata_changed();
   if (quorums_.take_changed()) wal_.metadata_changed();
   if (restore_gate_.take_changed()) wal_.metadata_changed();
-  if (formats_.take_changed() || formats_.needs_checkpoint()) wal_.metadata_changed();
   const Durable<Payload>& current = replica_->durable();
   if (!wal_.is_due(current, output_.write, now_ms)) {
     if (wal_.take_idle_mark(now_ms)) disk_.write_idle_mark();
     return;
   }
-  const std::optional<size_t> room =
-      formats_.needs_checkpoint() ? std::nullopt : std::optional(ports_.storage.room());
-  formats_.checkpoint_began();
-  WalWrite write = wal_.begin(current, output_.write, room, [this] { return metadata(); });
+  WalWrite write = wal_.begin(current, output_.write, ports_.storage.room(), [this] { return metadata(); });
   snapshots_.wal_write_began(write);
   metrics_.wal_bytes += write.outline.size() + write.record.size();
   wal_write_began_us_ = ports_.runtime.now_us();
@@ -394,16 +378,9 @@ void Host::maintain_membership(int64_t now_ms) {
   if (!handover_.active() && reconciler_.reconcile(*replica_, now_ms)) scheduler_.wake();
   if (traits_.removed_must_stop)
     reconciler_.find_removed(*replica_, state_.applied());
-  else if (options_.number_writes)  // Without it, this server does not announce Hello::kSince04.
+  else
     reconciler_.find_removed_by_seal(*replica_);
   removal_notifier_.advance(reconciler_.removed(), now_ms);
-  // A server that is catching up passes through old configurations that lack it, so its own log cannot prove
-  // that it was removed. It waits for a refusal, unless some members are too old to send one.
-  const bool is_wanted = contains(roster_.wanted(), roster_.self());
-  was_member_ = was_member_ || (is_wanted && facts_.runs != 0);
-  const bool has_left = facts_.left != 0 && facts_.joins == 0 && !is_wanted;
-  if (has_left && was_member_ && !traits_.removed_must_stop && (formats_.before_0_4() & members()) != 0)
-    leave(HostPath::left_by_own_log);
 }
 
 int64_t Host::next_deadline_ms() const {
@@ -430,31 +407,19 @@ std::string Host::admit(const Hello& hello) {
 }
 
 void Host::receive_join(const Hello& hello, JoinReply reply) {
-  learn_member_formats([this, hello, reply = std::move(reply)](const Ending& ending) {
-    if (ending.kind == Ending::Kind::done) return propose_join(hello, reply);
-    paths_.count(HostPath::join_refused);
-    reply(RecordKind::refusal, ending.text);
-  });
-}
-
-void Host::propose_join(const Hello& hello, JoinReply reply) {
   const auto answer = [this, reply](const Result<std::string>& identity) {
     paths_.count(identity ? HostPath::join_accepted : HostPath::join_refused);
     identity ? reply(RecordKind::answer, *identity) : reply(RecordKind::refusal, identity.error().text);
   };
-  Result<std::string> entry =
-      plan_join(hello, protocol_.info(), member_formats_.has_older_member(), formats_, dialer_);
+  Result<std::string> entry = plan_join(hello, protocol_.info(), dialer_);
   if (!entry) return answer(entry);
-  submit_membership_entry(
-      make_conditional(std::move(*entry), hello.has_format_2() && member_formats_.may_propose_conditionally()
-                                              ? std::optional(state_.roster_version())
-                                              : std::nullopt),
-      [this, hello, reply = std::move(reply), answer](const Ending& ending) {
-        if (ending.kind != Ending::Kind::done) return answer(fail(ending.text));
-        // The entry was skipped because of another change, which this server has applied by now.
-        if (!ending.text.empty()) return propose_join(hello, reply);
-        answer(identity_for_joiner(hello.folder, roster_));
-      });
+  submit_unordered(make_conditional(*entry, state_.roster_version()),
+                   [this, hello, reply = std::move(reply), answer](const Ending& ending) {
+                     if (ending.kind != Ending::Kind::done) return answer(fail(ending.text));
+                     // The entry was skipped because of another change, which this server has applied by now.
+                     if (!ending.text.empty()) return receive_join(hello, reply);
+                     answer(identity_for_joiner(hello.folder, roster_));
+                   });
 }
 
 void Host::update_hello(Hello& hello) const {
@@ -473,7 +438,6 @@ void Host::certificate_rejected(ServerId id, const std::string& reason) {
 
 void Host::peer_connected(ServerId peer) {
   if (!running_) return;
-  formats_.report_older(member_formats_.servers(), server_bit(peer));
   replica_->reconnected(peer);
   if (peer == leader_epoch().owner) writes_.leader_reconnected();
   scheduler_.wake();
@@ -481,19 +445,10 @@ void Host::peer_connected(ServerId peer) {
 
 void Host::peer_refused(ServerId peer, const std::string& reason) {
   if (!running_) return;
-  if (reason == PeerAdmission::kRemoved) return check_removal(peer);
-  admission_.record_refusal(peer, reason, state_.applied() != 0);
-}
-
-void Host::check_removal(ServerId refused_by) {
-  const bool knows_other_leader = announced_leader_ && announced_leader_.owner != refused_by;
-  const bool in_doubt = knows_other_leader && contains(roster_.wanted(), roster_.self());
-  const RemovalCheck::Step step = removal_check_.refused(in_doubt, ports_.runtime.now_ms());
-  if (step == RemovalCheck::Step::leave) return leave(HostPath::left_when_refused);
-  if (step != RemovalCheck::Step::read) return;
-  submit_unordered({}, [this](const Ending& ending) {
-    removal_check_.read_ended(ending.kind == Ending::Kind::done, ports_.runtime.now_ms());
-  });
+  // A server that is catching up passes through old configurations that lack it, so its own log cannot prove
+  // that it was removed. Only this refusal does (removal_notifier.h).
+  if (reason == PeerAdmission::kRemoved) return leave();
+  admission_.record_refusal(peer, reason);
 }
 
 void Host::receive_fragment(ServerId from) {
@@ -526,7 +481,7 @@ void Host::receive_apart(ServerId from, RecordKind kind, std::string_view payloa
   }
 }
 
-/// The answer carries this server's progress, which older releases ignore.
+/// The answer carries this server's progress.
 void Host::answer_probe(ServerId from, const PartRequest& probe) {
   // A server that is paused by a full disk cannot be part of a quorum.
   if (wal_.paused()) return;
@@ -536,32 +491,25 @@ void Host::answer_probe(ServerId from, const PartRequest& probe) {
 }
 
 void Host::receive_answer(ServerId from, const PartAnswer& answer) {
-  if (ServerSet older = 0; read_notice(answer, PeerNotice::older_members, older))
-    return formats_.record_older(older);
   if (uint64_t epoch = 0; read_notice(answer, PeerNotice::take_over, epoch)) {
     const Epoch leader = leader_epoch();
     if (leader.owner == from && leader.number == epoch && !wal_.paused()) resigned_epoch_ = leader;
     return scheduler_.wake();
   }
-  const bool is_probe = answer.to.position == kProbeIndex;
-  membership_.probe_answered(from, is_probe ? std::optional(answer.to.number) : std::nullopt);
-  if (is_probe) {
+  if (is_notice(answer)) return;
+  if (LogIndex progress = 0; answer.to.position == kProbeIndex && decode_exactly(answer.part, progress)) {
     const int64_t now_ms = ports_.runtime.now_ms();
-    LogIndex progress = 0;
-    const bool has_progress = decode_exactly(answer.part, progress);
-    handover_.probe_answered(from, answer.to.number, has_progress ? std::optional(progress) : std::nullopt,
-                             now_ms);
+    membership_.probe_answered(from, answer.to.number);
+    handover_.probe_answered(from, answer.to.number, progress, now_ms);
     reconciler_.probe_answered(from, answer.to.number, now_ms);
-    if (has_progress) snapshots_.lagging_peers().progressed(from, progress, state_.applied());
+    snapshots_.lagging_peers().progressed(from, progress, state_.applied());
   }
   snapshots_.fetcher().receive(from, answer);
   if (!membership_.empty() || handover_.active()) scheduler_.wake();
 }
 
-/// An older server abandons the snapshot that it is sending when it gets a probe, so its parts count as
-/// answers instead.
 void Host::send_probe(ServerId to, uint64_t number) {
-  if (to != snapshots_.fetcher().source()) send_part_request(ports_.network, to, {kProbeIndex, number});
+  send_part_request(ports_.network, to, {kProbeIndex, number});
 }
 
 void Host::receive_gossip(std::string_view message) {
@@ -601,11 +549,8 @@ void Host::read(Done done) {
 void Host::open_session(Done done) {
   if (std::optional<Ending> refusal = check_sessions())
     return reply_later(std::move(done), std::move(*refusal));
-  learn_member_formats([this, done = std::move(done)](Ending learned) {
-    if (learned.kind != Ending::Kind::done) return done(std::move(learned));
-    if (std::optional<Ending> refusal = check_sessions()) return done(std::move(*refusal));
-    submit_ordered(std::string(1, kNewSession),
-                   [done](Ending ending) { done(decode_session_outcome(std::move(ending))); });
+  submit_ordered(std::string(1, kNewSession), [done = std::move(done)](Ending ending) {
+    done(decode_session_outcome(std::move(ending)));
   });
 }
 
@@ -706,22 +651,6 @@ void Host::submit_unordered(std::string entry, Done done, uint64_t stream) {
   scheduler_.wake();
 }
 
-void Host::submit_membership_entry(std::string entry, Done done) {
-  if (entry.front() == kNumberedEntry) formats_.require_format_2();
-  submit_unordered(std::move(entry), std::move(done));
-}
-
-/// Calls `done` once has_older_member() also covers the members that only other servers have met. Their
-/// notices precede their messages, so a read is enough. If there is no doubt, `done` is called at once.
-void Host::learn_member_formats(Done done) {
-  if (!traits_.has_log || member_formats_.may_number_writes() || member_formats_.has_older_member())
-    return done({});
-  submit_unordered({}, [done = std::move(done)](Ending ending) {
-    if (ending.kind == Ending::Kind::unknown) ending.kind = Ending::Kind::never;
-    done(std::move(ending));
-  });
-}
-
 void Host::reply_later(Done done, Ending ending) {
   replies_.push(std::move(done), std::move(ending));
   scheduler_.wake();
@@ -743,8 +672,6 @@ std::optional<Ending> Host::check_entry(std::string_view entry) const {
 std::optional<Ending> Host::check_sessions() const {
   if (!traits_.has_log)
     return Ending{Ending::Kind::refused, identity().protocol + " has no log, so it has no sessions"};
-  if (member_formats_.has_older_member())
-    return Ending{Ending::Kind::never, "sessions are unavailable until every member has been upgraded"};
   return std::nullopt;
 }
 
@@ -770,6 +697,10 @@ bool Host::can_reach(const Epoch& leader) const {
   return leader.owner != 0 && (traits_.tells_outcome || ports_.network.connected(leader.owner));
 }
 
+ServerSet Host::members() const {
+  return traits_.has_log ? replica_->durable().facts().members : identity().first;
+}
+
 ServerSet Host::possible_successors() const {
   return members() & roster_.voters() & ~server_bit(roster_.self());
 }
@@ -781,17 +712,10 @@ bool Host::is_batch_in_progress(const Facts& facts) const {
 }
 
 ServerMetadata Host::metadata() const {
-  return {identity(),
-          uses_tls_,
-          formats_.without_format_2(),
-          gossip_.contacts(),
-          formats_.without_format_3(),
-          restore_gate_.record(),
-          quorums_.recorded()};
+  return {identity(), uses_tls_, gossip_.contacts(), restore_gate_.record(), quorums_.recorded()};
 }
 
 NodeStatus Host::status() const {
-  const MemberVersions versions = member_versions();
   NodeStatus status;
   status.id = roster_.self();
   status.own = address();
@@ -804,9 +728,6 @@ NodeStatus Host::status() const {
   status.waiting = writes_.open() + requests_.open();
   status.ids_left = roster_.ids_left();
   status.protocol = identity().protocol;
-  status.all_upgraded = !traits_.has_log || member_formats_.may_number_writes();
-  status.older_member = versions.older_member;
-  status.member_without_format_3 = versions.member_without_format_3;
   status.restored = identity().positions_from != 0;
   const ServerSet voters = members(), learners = roster_.learners() & replica_->learners();
   for (const Identity::Server& server : identity().servers) {

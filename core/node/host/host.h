@@ -19,15 +19,12 @@
 #include "node/host/host_paths.h"
 #include "node/host/identity.h"
 #include "node/host/leader_handover.h"
-#include "node/host/member_formats.h"
 #include "node/host/membership_reconciler.h"
 #include "node/host/membership_requests.h"
 #include "node/host/message_exchange.h"
 #include "node/host/peer_admission.h"
 #include "node/host/peer_dialer.h"
-#include "node/host/peer_formats.h"
 #include "node/host/ports.h"
-#include "node/host/removal_check.h"
 #include "node/host/removal_notifier.h"
 #include "node/host/replica_clock.h"
 #include "node/host/replicated_state.h"
@@ -112,7 +109,6 @@ class Host {
   // --- Queries
 
   NodeStatus status() const;
-  MemberVersions member_versions() const { return member_formats_.versions(); }
   NodeMetrics metrics() const;
   bool running() const { return running_; }
   /// Returns why the host stopped, unless it was asked to or was removed from the cluster.
@@ -152,10 +148,7 @@ class Host {
   void wal_write_ended(const StorageError* full);
   void submit_ordered(std::string entry, Done done);
   void submit_unordered(std::string entry, Done done, uint64_t stream = 0);
-  void submit_membership_entry(std::string entry, Done done);
   void start_membership_change(const Result<MembershipPlan, Ending>& plan, Done done);
-  void learn_member_formats(Done done);
-  void propose_join(const Hello& hello, JoinReply reply);
   void reply_later(Done done, Ending ending);
   void refuse_after_stop(Done done);
   void send_probe(ServerId to, uint64_t number);
@@ -163,8 +156,7 @@ class Host {
   void receive_answer(ServerId from, const PartAnswer& answer);
   LeaderHandover::Actions handover_actions();
   bool begin_transfer(ServerId to);
-  void check_removal(ServerId refused_by);
-  void leave(HostPath reason);
+  void leave();
   void fail_with(NodeFailure failure);
 
   std::optional<Ending> check_entry(std::string_view entry) const;
@@ -174,7 +166,8 @@ class Host {
   Epoch shown_leader() const;
   bool has_open_requests() const { return writes_.open() + requests_.open() != 0; }
   bool can_reach(const Epoch& leader) const;
-  ServerSet members() const { return member_formats_.members(); }
+  /// Returns the members of the replica's newest configuration.
+  ServerSet members() const;
   ServerSet possible_successors() const;
   ServerMetadata metadata() const;
 
@@ -199,7 +192,6 @@ class Host {
   LogIndex stored_length_ = 0;  ///< The length of the log in the last completed WAL write.
   int64_t wal_write_began_us_ = 0;
   int64_t next_silence_check_ms_ = kImmediately;
-  bool was_member_ = false;  ///< At some time since this process started.
 
   RoundScheduler scheduler_;
   ReplyQueue replies_;
@@ -215,8 +207,6 @@ class Host {
   MessageExchange messages_;
   BackupSender backups_;
   RestoreGate restore_gate_;
-  PeerFormats formats_;
-  MemberFormats member_formats_;
   RegisterQuorums quorums_;
   PeerDialer dialer_;
   PeerAdmission admission_;
@@ -224,7 +214,6 @@ class Host {
   MembershipRequests membership_;
   MembershipReconciler reconciler_;
   RemovalNotifier removal_notifier_;
-  RemovalCheck removal_check_;
   int64_t next_backlog_probe_ms_ = kImmediately;  ///< kNoDeadline while a probe is open.
   LeaderHandover handover_;
 };

@@ -9,13 +9,9 @@ namespace paxoscope::native {
 const HostPathInfo& info_of(HostPath path) {
   using enum HostPath;
   static constexpr HostPathInfo kPaths[] = {
-      {write_unnumbered, "write_unnumbered", "A write was proposed without a number"},
       {write_retried, "write_retried", "An open write was proposed again"},
       {write_skipped, "write_skipped", "A numbered entry was skipped as a duplicate or out of order"},
       {write_held_back, "write_held_back", "Flow control delayed a write"},
-      {write_waited_for_outcome, "write_waited_for_outcome",
-       "Unnumbered writes waited for the outcome of earlier ones"},
-      {write_overtaken, "write_overtaken", "An unnumbered write was overtaken by a later one"},
       {write_found_in_snapshot, "write_found_in_snapshot",
        "An open write was found in an installed snapshot"},
       {read_numbered, "read_numbered", "A read was numbered because of an abandoned write"},
@@ -68,7 +64,6 @@ const HostPathInfo& info_of(HostPath path) {
       {membership_timed_out, "membership_timed_out",
        "A committed membership change did not complete in time"},
       {left_when_refused, "left_when_refused", "A removed server exited when the leader refused it"},
-      {left_by_own_log, "left_by_own_log", "A removed server exited because of its own log"},
       {refused_removed_server, "refused_removed_server", "A removed server was refused"},
       {refused_wrong_recipient, "refused_wrong_recipient", "A hello for another server was refused"},
       {refused_other_directory, "refused_other_directory",

@@ -10,12 +10,9 @@ namespace paxoscope::native {
 
 /// The rare paths. host_paths.cpp describes each one.
 enum class HostPath : uint8_t {
-  write_unnumbered,
   write_retried,
   write_skipped,
   write_held_back,
-  write_waited_for_outcome,
-  write_overtaken,
   write_found_in_snapshot,
   read_numbered,
   request_retried,
@@ -63,7 +60,6 @@ enum class HostPath : uint8_t {
   change_superseded,
   membership_timed_out,
   left_when_refused,
-  left_by_own_log,
   refused_removed_server,
   refused_wrong_recipient,
   refused_other_directory,

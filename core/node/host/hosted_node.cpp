@@ -82,10 +82,6 @@ NodeStatus HostedNode::status() const {
   return host().status();
 }
 
-MemberVersions HostedNode::member_versions() const {
-  return host().member_versions();
-}
-
 NodeMetrics HostedNode::metrics() const {
   return host().metrics();
 }

@@ -35,7 +35,6 @@ class HostedNode : public NodeCore {
   std::optional<Ending> restore_refusal() const override;
   BackupId restored_from() const override;
   NodeStatus status() const override;
-  MemberVersions member_versions() const override;
   NodeMetrics metrics() const override;
 
  protected:

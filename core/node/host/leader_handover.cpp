@@ -23,8 +23,7 @@ void LeaderHandover::enter(State state) {
   wake_ms_ = kImmediately;
 }
 
-void LeaderHandover::probe_answered(ServerId from, uint64_t number, std::optional<LogIndex> progress,
-                                    int64_t now_ms) {
+void LeaderHandover::probe_answered(ServerId from, uint64_t number, LogIndex progress, int64_t now_ms) {
   if (!liveness_.record_answer(from, number, now_ms) || state_ != State::choosing) return;
   progress_[from] = progress;
   step_ms_ = std::min(step_ms_, now_ms + kChoiceMs);
@@ -79,9 +78,7 @@ void LeaderHandover::choose(const Status& status, int64_t now_ms) {
   if (!status.leads) return enter(State::committing);
   const ServerId best = best_candidate(status.candidates & ~passed_over_, now_ms);
   if (best == 0) return;
-  const std::optional<LogIndex> progress = progress_.at(best);
-  if (progress < caught_up_index_ && now_ms < step_ms_) return;
-  if (needs_progress_ && !progress) return end({Ending::Kind::never, "no other server is able to take over"});
+  if (progress_.at(best) < caught_up_index_ && now_ms < step_ms_) return;
   if (!actions_.transfer(best)) return;
   paths_.count(HostPath::successor_chosen);
   successor_ = best;

@@ -8,7 +8,6 @@
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -46,11 +45,9 @@ class LeaderHandover {
     LogIndex applied = 0;
   };
 
-  /// `needs_progress` excludes the releases that report no progress, because they cannot take over.
-  LeaderHandover(ServerId self, bool needs_progress, Actions actions, PeerLiveness liveness,
-                 ReplyQueue& replies, PathCounters& paths)
+  LeaderHandover(ServerId self, Actions actions, PeerLiveness liveness, ReplyQueue& replies,
+                 PathCounters& paths)
       : self_(self),
-        needs_progress_(needs_progress),
         actions_(std::move(actions)),
         liveness_(std::move(liveness)),
         replies_(replies),
@@ -58,9 +55,8 @@ class LeaderHandover {
 
   /// Begins a handover, unless one is under way. `done` gets its outcome within kTimeoutMs.
   void start(NodeCore::Done done, int64_t now_ms);
-  /// `progress` is the index up to which the peer has stored and applied the log. Releases up to 0.2.0 do not
-  /// report it.
-  void probe_answered(ServerId from, uint64_t number, std::optional<LogIndex> progress, int64_t now_ms);
+  /// `progress` is the index up to which the peer has stored and applied the log.
+  void probe_answered(ServerId from, uint64_t number, LogIndex progress, int64_t now_ms);
   /// Reports a part of a long message from `from`.
   void heard_from(ServerId from, int64_t now_ms) { liveness_.record_traffic(from, now_ms); }
   /// Makes the transition that is due. Requires active().
@@ -94,7 +90,6 @@ class LeaderHandover {
   void end(const Ending& ending);
 
   ServerId self_;
-  bool needs_progress_;
   Actions actions_;
   PeerLiveness liveness_;
   ReplyQueue& replies_;
@@ -103,7 +98,7 @@ class LeaderHandover {
   State state_ = State::idle;
   uint64_t transitions_ = 0;  ///< Tells the outcome of the current state's entry from earlier ones.
   Entry entry_ = Entry::unproposed;
-  std::map<ServerId, std::optional<LogIndex>> progress_;  ///< The answers since the choice began.
+  std::map<ServerId, LogIndex> progress_;  ///< The answers since the choice began.
   LogIndex caught_up_index_ = 0;
   ServerId successor_ = 0;
   ServerSet passed_over_ = 0;  ///< The successors that answered, but did not take over.

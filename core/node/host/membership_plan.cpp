@@ -67,16 +67,14 @@ Result<MembershipPlan, Ending> plan_learner_change(const LearnerChange& change, 
   return MembershipPlan{change, roster.voters() | server_bit(id)};
 }
 
-Result<std::string> plan_join(const Hello& hello, const ProtocolInfo& protocol, bool older_member,
-                              const PeerFormats& formats, const PeerDialer& dialer) {
+Result<std::string> plan_join(const Hello& hello, const ProtocolInfo& protocol, const PeerDialer& dialer) {
   PAXO_ASSERT(hello.id == 0 && hello.folder != 0);
   const bool learner = hello.version == Hello::kJoinAsLearner;
   if (hello.version != Hello::kVersion && !learner) return fail("the two servers run incompatible versions");
+  if (!hello.is_supported()) return fail(concat("the new server ", Hello::kTooOld));
   if (learner && !protocol.traits.has_learners)
     return fail(concat(protocol.id, " does not support learners; join as a voter instead"));
-  if (learner && older_member) return fail("learners are unavailable until every member has been upgraded");
   if (!protocol.traits.reconfigures) return fail(concat(protocol.id, " does not support membership changes"));
-  if (formats.is_too_old(hello)) return fail(concat("the new server ", PeerFormats::kTooOld));
   if (!dialer.may_dial(hello.address)) return fail("a cluster without TLS accepts only loopback addresses");
   return encode_entry(learner ? kNewLearner : kNewcomer, Newcomer{{hello.address, hello.folder}});
 }

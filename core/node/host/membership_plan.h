@@ -8,7 +8,6 @@
 #include "node/host/hello.h"
 #include "node/host/log_entries.h"
 #include "node/host/peer_dialer.h"
-#include "node/host/peer_formats.h"
 #include "node/host/ports.h"
 #include "node/host/roster.h"
 
@@ -32,10 +31,8 @@ Result<MembershipPlan, Ending> plan_join_cancellation(ServerId id, ServerSet mem
 Result<MembershipPlan, Ending> plan_learner_change(const LearnerChange& change, bool forced,
                                                    const Roster& roster, const PeerNetwork& network);
 
-/// Returns the entry that admits the sender of `hello`, or why it cannot join. `older_member` is as in
-/// NodeStatus.
-Result<std::string> plan_join(const Hello& hello, const ProtocolInfo& protocol, bool older_member,
-                              const PeerFormats& formats, const PeerDialer& dialer);
+/// Returns the entry that admits the sender of `hello`, or why it cannot join.
+Result<std::string> plan_join(const Hello& hello, const ProtocolInfo& protocol, const PeerDialer& dialer);
 /// Once that entry has been applied, returns the encoded Identity of the server with this data directory, or
 /// why it was given none.
 Result<std::string> identity_for_joiner(uint64_t directory, const Roster& roster);

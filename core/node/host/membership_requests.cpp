@@ -46,9 +46,9 @@ void MembershipRequests::start(const MembershipPlan& plan, std::optional<uint64_
   if (plan.joiners == 0 && has_majority(request)) catch_up(id, request);
 }
 
-void MembershipRequests::probe_answered(ServerId from, std::optional<uint64_t> number) {
+void MembershipRequests::probe_answered(ServerId from, uint64_t number) {
   for (auto& [id, request] : requests_)
-    if (request.state == State::probing && number.value_or(request.probe_number) == request.probe_number)
+    if (request.state == State::probing && number == request.probe_number)
       request.answered |= server_bit(from);
 }
 
@@ -121,7 +121,7 @@ bool MembershipRequests::is_superseded(const Request& request) const {
 }
 
 /// A change of the voters names all members, so it would undo a join that this server has missed. The
-/// roster's version does not always prevent that: no entry is conditional while a member runs version 0.0.2.
+/// roster's version does not always prevent that: a log may hold unconditional joins of earlier releases.
 void MembershipRequests::catch_up(uint64_t id, Request& request) {
   PAXO_ASSERT(request.state == State::probing);
   request.state = State::catching_up;
@@ -143,8 +143,8 @@ void MembershipRequests::caught_up(uint64_t id, Ending ending) {
 void MembershipRequests::replicate(uint64_t id, Request& request) {
   PAXO_ASSERT(request.state == State::catching_up);
   request.state = State::replicating;
-  propose_(make_conditional(entry_for(request.plan),
-                            may_be_conditional_() ? request.roster_version : std::nullopt),
+  const std::string entry = entry_for(request.plan);
+  propose_(request.roster_version ? make_conditional(entry, *request.roster_version) : entry,
            [this, id](Ending ending) { entry_ended(id, std::move(ending)); });
 }
 

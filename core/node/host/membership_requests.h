@@ -30,8 +30,6 @@ class MembershipRequests {
  public:
   /// Calls its argument once this server has applied every entry that was committed before.
   using CatchUp = std::function<void(NodeCore::Done)>;
-  /// Returns whether the members can apply conditional entries. It is asked after this server has caught up.
-  using MayBeConditional = std::function<bool()>;
 
   /// A joiner that has just been given its ID may not be listening yet, so it gets this long to answer.
   static constexpr int64_t kJoinerWaitMs = QuorumProbe::kMaxWaitMs;
@@ -42,22 +40,20 @@ class MembershipRequests {
   };
 
   MembershipRequests(const Roster& roster, Timeouts timeouts, ProposeEntry propose, CatchUp catch_up,
-                     MayBeConditional may_be_conditional, SendProbe send_probe, HostRuntime& runtime,
-                     ReplyQueue& replies, PathCounters& paths)
+                     SendProbe send_probe, HostRuntime& runtime, ReplyQueue& replies, PathCounters& paths)
       : roster_(roster),
         timeouts_(timeouts),
         propose_(std::move(propose)),
         catch_up_(std::move(catch_up)),
-        may_be_conditional_(std::move(may_be_conditional)),
         send_probe_(std::move(send_probe)),
         runtime_(runtime),
         replies_(replies),
         paths_(paths) {}
 
-  /// The request's entry is conditional on `roster_version`, if there is one and the members allow it.
+  /// The request's entry is conditional on `roster_version`, if there is one.
   void start(const MembershipPlan& plan, std::optional<uint64_t> roster_version, NodeCore::Done done);
-  /// Records an answer to the probe with this number. Without a number, it counts for every probe.
-  void probe_answered(ServerId from, std::optional<uint64_t> number);
+  /// Records an answer to the probe with this number.
+  void probe_answered(ServerId from, uint64_t number);
   /// Reports a message from `from`. It keeps a joiner whose probe is queued after the entries that it lacks.
   void heard_from(ServerId from);
   /// Makes every transition that is due.
@@ -114,7 +110,6 @@ class MembershipRequests {
   Timeouts timeouts_;
   ProposeEntry propose_;
   CatchUp catch_up_;
-  MayBeConditional may_be_conditional_;
   SendProbe send_probe_;
   HostRuntime& runtime_;
   ReplyQueue& replies_;

@@ -30,17 +30,15 @@ PeerAdmission::Verdict PeerAdmission::judge(const Hello& hello, ServerSet remove
   const bool is_stranger = known == nullptr && hello.cluster == roster_.identity().cluster;
   if (std::string mismatch = cluster_mismatch(hello); !mismatch.empty())
     return {std::move(mismatch), !is_stranger};
+  if (!hello.is_supported()) return {concat("server ", hello.id, " ", Hello::kTooOld)};
   if (std::string conflict = directory_conflict(hello, has_commits); !conflict.empty()) {
     paths_.count(HostPath::refused_other_directory);
     return {std::move(conflict)};
   }
   // This precedes record_directory(), so a new server with the wrong sizes can start again from nothing.
   if (std::string mismatch = quorums_.admit(hello); !mismatch.empty()) return {std::move(mismatch)};
-  // RemovalNotifier refuses it later, whatever its release.
+  // RemovalNotifier refuses it later. Its data directory is not recorded, because it may return with another.
   if (known != nullptr && contains(removed, hello.id)) return {};
-  formats_.record(hello);
-  if (formats_.is_too_old(hello))
-    return {concat("server ", hello.id, " ", PeerFormats::kTooOld), !is_stranger};
 
   if (known == nullptr) {
     // A server that was down while another one joined does not know it, yet may need it as its leader. The
@@ -50,9 +48,6 @@ PeerAdmission::Verdict PeerAdmission::judge(const Hello& hello, ServerSet remove
     paths_.count(HostPath::stranger_admitted);
     return {};
   }
-  // An older release does not say which server it expects here. It shows that by accepting this one.
-  if (known->folder == 0 && !hello.has_format_3() && !network_.accepted(hello.id))
-    return {"the two servers have not finished their first handshake yet", false};
   roster_.record_directory(hello.id, hello.folder);
   return {};
 }
@@ -75,11 +70,8 @@ std::string PeerAdmission::cluster_mismatch(const Hello& hello) const {
 /// Returns the reason for a refusal if either server has recorded another data directory for the other one.
 std::string PeerAdmission::directory_conflict(const Hello& hello, bool has_commits) const {
   const Identity::Server* known = roster_.find(hello.id);
-  const uint32_t reported = hello.has_format_3() ? hello.incarnation : 0;
-  const uint32_t expected = reported & Hello::kFingerprintMask;
-  const bool self_unrecognized =
-      hello.has_format_3() ? expected != 0 && expected != Hello::fingerprint(roster_.identity().folder)
-                           : is_legacy_directory_refusal(network_.problem(hello.id));
+  const uint32_t reported = hello.incarnation, expected = reported & Hello::kFingerprintMask;
+  const bool self_unrecognized = expected != 0 && expected != Hello::fingerprint(roster_.identity().folder);
   const ConflictParty other{hello.id, known != nullptr && known->folder != 0 && known->folder != hello.folder,
                             (reported & Hello::kHasCommits) != 0, (reported & Hello::kHasMajority) != 0};
   if (!self_unrecognized && !other.unrecognized) return {};
@@ -99,22 +91,17 @@ void PeerAdmission::record_rejection(ServerId id, const std::string& reason) {
                : concat("refused a connection from server ", id, ": ", reason));
 }
 
-void PeerAdmission::record_refusal(ServerId peer, const std::string& reason, bool has_commits) {
+void PeerAdmission::record_refusal(ServerId peer, const std::string& reason) {
   // Another server may have taken over the address of a removed one.
   if (!contains(roster_.wanted(), peer)) return;
-  const std::string explanation =
-      is_legacy_directory_refusal(reason)
-          ? explain_directory_conflict(own_party(true, has_commits), {peer}, reconfigures_)
-          : reason;
-  if (std::exchange(refusals_[peer], explanation) != explanation)
-    log_(concat("the connection to server ", peer, " was refused: ", explanation));
+  if (std::exchange(refusals_[peer], reason) != reason)
+    log_(concat("the connection to server ", peer, " was refused: ", reason));
 }
 
 void PeerAdmission::update_hello(Hello& hello, bool has_commits) const {
   const Identity::Server* recipient = roster_.find(hello.to);
   const ConflictParty self = own_party(false, has_commits);
-  hello.incarnation = (hello.incarnation & (Hello::kFormat2 | Hello::kFormat3 | Hello::kSince04)) |
-                      (self.has_commits ? Hello::kHasCommits : 0) |
+  hello.incarnation = Hello::kRequiredFlags | (self.has_commits ? Hello::kHasCommits : 0) |
                       (self.has_majority ? Hello::kHasMajority : 0) |
                       Hello::fingerprint(recipient != nullptr ? recipient->folder : 0);
   quorums_.announce(hello);

@@ -9,7 +9,6 @@
 #include "node/host/hello.h"
 #include "node/host/host_paths.h"
 #include "node/host/peer_dialer.h"
-#include "node/host/peer_formats.h"
 #include "node/host/ports.h"
 #include "node/host/register_quorums.h"
 #include "node/host/replies.h"
@@ -23,10 +22,9 @@ class PeerAdmission {
   /// The refusal that makes a removed server exit. Its text is part of the peer protocol.
   static constexpr const char* kRemoved = "it was removed";
 
-  PeerAdmission(Roster& roster, PeerFormats& formats, RegisterQuorums& quorums, PeerDialer& dialer,
-                const PeerNetwork& network, bool reconfigures, const LogSink& log, PathCounters& paths)
+  PeerAdmission(Roster& roster, RegisterQuorums& quorums, PeerDialer& dialer, const PeerNetwork& network,
+                bool reconfigures, const LogSink& log, PathCounters& paths)
       : roster_(roster),
-        formats_(formats),
         quorums_(quorums),
         dialer_(dialer),
         network_(network),
@@ -39,7 +37,7 @@ class PeerAdmission {
   /// Records and logs that server `id` was refused. ID 0 is a server that asked to join.
   void record_rejection(ServerId id, const std::string& reason);
   /// Logs that `peer` refused this server.
-  void record_refusal(ServerId peer, const std::string& reason, bool has_commits);
+  void record_refusal(ServerId peer, const std::string& reason);
 
   /// Adds what the recipient needs in order to tell this cluster from another one with the same IDs.
   void update_hello(Hello& hello, bool has_commits) const;
@@ -57,7 +55,6 @@ class PeerAdmission {
   ConflictParty own_party(bool unrecognized, bool has_commits) const;
 
   Roster& roster_;
-  PeerFormats& formats_;
   RegisterQuorums& quorums_;
   PeerDialer& dialer_;
   const PeerNetwork& network_;

@@ -3,7 +3,6 @@
 #include <vector>
 
 #include "base/assert.h"
-#include "node/host/peer_formats.h"
 #include "node/host/startup.h"
 
 namespace paxoscope::native {
@@ -42,7 +41,6 @@ void PeerDialer::dial() {
   hello.cluster = identity.cluster;
   hello.protocol = identity.protocol;
   hello.id = identity.id;
-  hello.incarnation = PeerFormats::hello_flags(options_.number_writes);
   hello.folder = identity.folder;
   hello.address = roster_.own_address();
   std::vector<ServerAddress> addresses;

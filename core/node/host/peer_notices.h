@@ -1,7 +1,7 @@
 // Notices: records that tell a peer something, and get no answer.
 //
-// A notice has the form of the answer to a probe. Its number is even, which no probe's is, so releases that
-// do not know the notice ignore it.
+// A notice has the form of the answer to a probe, but its number is even, which no probe's is. A server
+// ignores the notices that it does not know.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +11,9 @@
 
 namespace paxoscope::native {
 
-/// The values are part of the peer protocol.
+/// The values are part of the peer protocol. Release 0.6.0 may also send number 2.
 enum class PeerNotice : uint8_t {
-  older_members = 2,  ///< Carries a ServerSet: the members that lack data format 2.
-  take_over = 4,      ///< Carries the number of the sender's epoch: the recipient is to campaign at once.
+  take_over = 4,  ///< Carries the number of the sender's epoch: the recipient is to campaign at once.
 };
 
 template <class Value>
@@ -22,6 +21,10 @@ void send_notice(PeerNetwork& network, ServerId to, PeerNotice notice, const Val
   ByteWriter bytes;
   bytes.value(value);
   send_part_answer(network, to, {{kProbeIndex, static_cast<uint64_t>(notice)}, false, bytes.bytes()});
+}
+
+inline bool is_notice(const PartAnswer& answer) {
+  return answer.to.position == kProbeIndex && answer.to.number % 2 == 0;
 }
 
 /// Returns false unless `answer` is this notice.

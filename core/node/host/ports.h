@@ -49,25 +49,23 @@ class PeerNetwork {
   /// Queues a protocol message. All messages up to flush() travel in one record.
   virtual void send(ServerId to, std::string_view message) = 0;
   virtual void flush() = 0;
-  /// Sends a record of its own: a request for a snapshot part, a probe, or the answer to one.
+  /// Sends a record of its own: a request for a snapshot part, a probe, the answer to one, or gossip.
   virtual void send_apart(ServerId to, RecordKind kind, std::string_view payload) = 0;
-  /// Does nothing unless that server has shown that it understands gossip.
-  virtual void send_gossip(ServerId to, std::string_view message) = 0;
   /// Closes the incoming connection from that server, which then has to send another hello.
   virtual void hang_up(ServerId from) = 0;
   /// Refuses the incoming connection from that server, although its hello was admitted. If it has been
   /// refused before and is still open, closes it.
   virtual void turn_away(ServerId from, std::string_view /*reason*/) { hang_up(from); }
-  /// Keeps the outgoing connections to `peers` busy, and replaces those on which nothing has been
+  /// Keeps the outgoing connections busy, and replaces those on which nothing has been
   /// acknowledged during several calls. Returns the peers that have just fallen silent. Called every
   /// kSilenceCheckMs.
-  virtual ServerSet replace_silent(ServerSet /*peers*/) { return 0; }
+  virtual ServerSet replace_silent() { return 0; }
   /// Closes all connections for good.
   virtual void close() = 0;
 
   /// Returns whether the outgoing connection to that server is open.
   virtual bool connected(ServerId to) const = 0;
-  /// Returns whether the outgoing connection is open and that server has not refused it.
+  /// Returns whether the outgoing connection is open and that server has welcomed it.
   virtual bool accepted(ServerId to) const = 0;
   /// Returns whether an admitted connection from that server is open.
   virtual bool hears(ServerId from) const = 0;

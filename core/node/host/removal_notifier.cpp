@@ -5,7 +5,7 @@
 namespace paxoscope::native {
 
 void RemovalNotifier::advance(ServerSet removed, int64_t now_ms) {
-  // A removed server is admitted without a check of its release, so it must say hello again.
+  // A removed server's data directory is not recorded, so one that is added again must repeat its hello.
   for (const ServerId id : servers_in(removed_ & ~removed)) network_.hang_up(id);
   removed_ = removed;
   if (now_ms < next_read_ms_) return;

@@ -36,7 +36,6 @@ Result<AppliedEntry> ReplicatedState::apply_next(std::string_view entry) {
     WriteHeader header;
     if (entry.size() <= 1 + kWriteHeaderBytes || !decode_exactly(entry.substr(1, kWriteHeaderBytes), header))
       return fail(concat("log entry ", applied_, " is corrupt"));
-    needs_format_2_ = true;
     if (!writes_.admit(header)) {
       paths_.count(is_conditional(header) ? HostPath::change_superseded : HostPath::write_skipped);
       return is_conditional(header) ? AppliedEntry{true, kRosterChanged} : applied;
@@ -53,7 +52,6 @@ Result<AppliedEntry> ReplicatedState::apply_next(std::string_view entry) {
 Result<void> ReplicatedState::apply_content(std::string_view entry, AppliedEntry& applied) {
   const char kind = entry.front();
   const std::string_view content = entry.substr(1);
-  if (kind == kNewSession || kind == kSessionEntry || kind == kNewLearner) needs_format_2_ = true;
   if (kind == kHostEntry || kind == kSessionEntry) {
     Result<std::string> reply = kind == kHostEntry ? apply_to_machine(content) : apply_in_session(content);
     if (!reply) return tl::unexpected<Error>(reply.error());
@@ -119,7 +117,7 @@ std::string ReplicatedState::apply_backup_part(std::string_view content) {
   return {};
 }
 
-/// An entry that cannot be decoded has no effect, as in every release.
+/// An entry that cannot be decoded has no effect.
 void ReplicatedState::apply_membership_entry(char kind, std::string_view content, AppliedEntry& applied) {
   if (Wish wish; kind == kWish && decode_exactly(content, wish)) {
     if (wish.leader == 0) roster_.apply_members(wish.members);
@@ -134,7 +132,6 @@ void ReplicatedState::apply_membership_entry(char kind, std::string_view content
 
 SnapshotContents ReplicatedState::snapshot() {
   PAXO_ASSERT(last_entry_ != 0 && last_entry_ <= applied_);
-  PAXO_ASSERT(needs_format_2_ || (sessions_.empty() && writes_.newest.empty()));
   const Identity& identity = roster_.identity();
   const HostPart header{applied_,           identity.positions_from, identity.wanted,        identity.servers,
                         roster_.learners(), !sessions_.empty(),      backup_.restored_from()};
@@ -159,7 +156,6 @@ Result<void> ReplicatedState::load(Parts& parts, LogIndex index, LogIndex log_in
   last_entry_ = std::max(last_entry_, index);
   backup_.close(header.restored_from);
   roster_.install(header);
-  if (!writes_.newest.empty() || header.learners != 0 || header.has_sessions) needs_format_2_ = true;
   PAXO_ASSERT(last_entry_ <= applied_);
   return {};
 }

@@ -49,8 +49,6 @@ class ReplicatedState {
   uint64_t last_own_write() const { return writes_.last(roster_.self(), roster_.identity().incarnation); }
   uint64_t roster_version() const { return roster_version_of(writes_); }
   const BackupAssembler& backup() const { return backup_; }
-  /// Returns whether an entry has been applied that servers without data format 2 would ignore.
-  bool needs_format_2() const { return needs_format_2_; }
   /// Returns whether a snapshot can take the place of the log. A snapshot cannot say that a backup may still
   /// be restored, so a server that loaded one would refuse a restore that the other servers apply.
   bool may_compact() const { return backup_.state() == BackupAssembler::State::closed; }
@@ -71,7 +69,6 @@ class ReplicatedState {
   AppliedWrites writes_;
   SessionTable sessions_;
   BackupAssembler backup_;
-  bool needs_format_2_ = false;
 };
 
 }  // namespace paxoscope::native

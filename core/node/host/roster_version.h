@@ -4,11 +4,10 @@
 // A Wish names all members. One that was planned at a lagging server, or that was delayed, would otherwise
 // undo the changes that it had not seen. So membership entries are numbered like the writes of a server with
 // ID 0, and each takes the number after the last one that its proposer had applied. Of two entries with the
-// same number, every release applies the first and skips the second (write_order.h).
+// same number, every server applies the first and skips the second (write_order.h).
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 
 #include "node/host/log_entries.h"
@@ -28,10 +27,8 @@ inline bool is_conditional(const WriteHeader& header) {
   return header.id.server == 0;
 }
 
-/// Returns `entry` as it is if there is no version, because a member cannot apply numbered entries.
-inline std::string make_conditional(std::string entry, std::optional<uint64_t> roster_version) {
-  if (!roster_version) return entry;
-  return encode_entry(kNumberedEntry, WriteHeader{{0, 0, *roster_version + 1}, 0}) + entry;
+inline std::string make_conditional(const std::string& entry, uint64_t roster_version) {
+  return encode_entry(kNumberedEntry, WriteHeader{{0, 0, roster_version + 1}, 0}) + entry;
 }
 
 }  // namespace paxoscope::native

@@ -11,8 +11,7 @@
 
 namespace paxoscope::native {
 
-/// A request for a part of the snapshot at this index, which no snapshot has, is a probe. Every release
-/// answers it.
+/// A request for a part of the snapshot at this index, which no snapshot has, is a probe.
 inline constexpr LogIndex kProbeIndex = 0;
 
 /// Returns an odd number for a probe. It is random, so that a late answer to another probe does not count.

@@ -9,7 +9,6 @@
 #include "base/text.h"
 #include "default_protocols.h"
 #include "node/host/log_entries.h"
-#include "node/host/peer_formats.h"
 
 namespace paxoscope::native {
 
@@ -158,7 +157,6 @@ Result<void, NodeFailure> Startup::prepare_join(uint64_t directory) {
   hello.folder = directory;
   hello.address = options.at;
   if (options.learner) hello.version = Hello::kJoinAsLearner;
-  hello.incarnation = PeerFormats::hello_flags(options.number_writes);
   return {};
 }
 
@@ -175,7 +173,6 @@ Result<void, NodeFailure> Startup::accept_join(std::string_view answer) {
   state_.stored.protocol = find_server_protocol(protocols_, identity.protocol);
   if (state_.stored.protocol == nullptr)
     return bad_input("the cluster runs ", identity.protocol, ", which this program does not support");
-  state_.stored.metadata.without_format_3 = identity.wanted & ~server_bit(identity.id);
   state_.stored.metadata.identity = std::move(identity);
   join_request_.reset();
   return {};

@@ -9,6 +9,9 @@ namespace paxoscope::native {
 
 namespace {
 
+/// Two fields once listed the peers that ran older releases. They keep their places, and are ignored.
+constexpr ServerSet kUnusedServerSet = 0;
+
 void append_quorums(ByteWriter& out, const QuorumSizes& quorums) {
   if (quorums.read != 0) out(quorums.read, quorums.write);
 }
@@ -17,8 +20,8 @@ void append_quorums(ByteWriter& out, const QuorumSizes& quorums) {
 
 std::string encode_checkpoint(const ServerMetadata& metadata, std::string_view durable) {
   ByteWriter out;
-  out(metadata.identity, durable, metadata.used_tls, metadata.older_format, metadata.contacts,
-      metadata.without_format_3, metadata.restore, metadata.omitted_to);
+  out(metadata.identity, durable, metadata.used_tls, kUnusedServerSet, metadata.contacts, kUnusedServerSet,
+      metadata.restore, metadata.omitted_to);
   append_quorums(out, metadata.quorums);
   return out.take();
 }
@@ -28,7 +31,7 @@ std::string encode_changes(const ServerMetadata* metadata, std::string_view chan
   out.value(metadata != nullptr);
   if (metadata != nullptr) out(metadata->identity);
   out(changes);
-  if (metadata != nullptr) out(metadata->contacts, metadata->without_format_3, metadata->restore);
+  if (metadata != nullptr) out(metadata->contacts, kUnusedServerSet, metadata->restore);
   if (metadata != nullptr) append_quorums(out, metadata->quorums);
   return out.take();
 }
@@ -41,14 +44,12 @@ Result<void> RecoveredState::replay(std::string_view record, bool is_checkpoint,
   if (has_metadata) in(metadata.identity);
   std::string_view replica_bytes;
   in(replica_bytes);
-  const ServerSet peers = metadata.identity.wanted & ~server_bit(metadata.identity.id);
-  // Format 1 ends here. A server that wrote it had peers of the same release, as far as it knew.
-  if (is_checkpoint && in.done()) metadata.older_format = peers;
-  if (is_checkpoint && !in.done()) in(metadata.used_tls, metadata.older_format);
+  ServerSet unused = 0;
+  // Format 1 ends here.
+  if (is_checkpoint && !in.done()) in(metadata.used_tls, unused);
   if (has_metadata && !in.done()) in(metadata.contacts);
-  // Format 2 ends here. A server that wrote it knew of no peer that reads format 3.
-  if (has_metadata) metadata.without_format_3 = peers;
-  if (has_metadata && !in.done()) in(metadata.without_format_3);
+  // Format 2 ends here.
+  if (has_metadata && !in.done()) in(unused);
   // Formats 3 and 4 end here.
   if (has_metadata && !in.done()) in(metadata.restore);
   if (is_checkpoint && !in.done()) in(metadata.omitted_to);

@@ -30,9 +30,7 @@ void fields(A& a, RestoreRecord& m) {
 struct ServerMetadata {
   Identity identity = {};
   bool used_tls = false;                     ///< Stored only in checkpoints.
-  ServerSet older_format = 0;                ///< The peers without data format 2. Stored only in checkpoints.
   std::vector<raft::Contact> contacts = {};  ///< The servers that have moved.
-  ServerSet without_format_3 = 0;            ///< The peers that may run a version before 0.2.0.
   RestoreRecord restore = {};
   QuorumSizes quorums = {};  ///< A register's sizes. Zeros if none are recorded, as under other protocols.
   /// The checkpoint is an outline, whose entries up to this index are no-ops. Stored only in checkpoints.

@@ -33,7 +33,7 @@ bool WalScheduler::only_commit_index_changed(const Durable<Payload>& current) co
   return caught_up->changes(*base_) == current.changes(*base_);
 }
 
-WalWrite WalScheduler::begin(const Durable<Payload>& current, uint64_t number, std::optional<size_t> room,
+WalWrite WalScheduler::begin(const Durable<Payload>& current, uint64_t number, size_t room,
                              const std::function<ServerMetadata()>& metadata) {
   PAXO_ASSERT(state_ == State::ready || (state_ == State::full && !base_));
   PAXO_ASSERT(number >= base_number_);
@@ -44,8 +44,8 @@ WalWrite WalScheduler::begin(const Durable<Payload>& current, uint64_t number, s
     write.record = encode_changes(changed ? &*changed : nullptr, current.changes(*base_));
     write.growth = write.record.size();
   }
-  const bool fits = base_ && room && write.record.size() <= *room;
-  if (!fits && base_ && room && is_too_long_for_checkpoint(current)) {
+  const bool fits = base_ && write.record.size() <= room;
+  if (!fits && base_ && is_too_long_for_checkpoint(current)) {
     paths_.count(HostPath::wal_segment_began);
     ServerMetadata outlined = metadata();
     outlined.omitted_to = segment_ends_.emplace_back(base_->facts().length);

@@ -53,8 +53,8 @@ class WalScheduler {
   void metadata_changed() { metadata_changed_ = true; }
   /// Returns whether a write must begin. `number` is the replica's newest write, which `current` holds.
   bool is_due(const Durable<Payload>& current, uint64_t number, int64_t now_ms);
-  /// Begins a write. `room` is Storage::room(), or nothing to force a checkpoint.
-  WalWrite begin(const Durable<Payload>& current, uint64_t number, std::optional<size_t> room,
+  /// Begins a write. `room` is Storage::room().
+  WalWrite begin(const Durable<Payload>& current, uint64_t number, size_t room,
                  const std::function<ServerMetadata()>& metadata);
   /// Ends the write, and returns the replica's number for it.
   uint64_t completed(int64_t now_ms);

@@ -29,19 +29,18 @@ class AppendingWriter final : public Writing<AppendingWriter> {
 
 void WriteSequencer::add(std::string entry, NodeCore::Done done, int64_t deadline_ms) {
   PAXO_ASSERT(done != nullptr);
-  PAXO_ASSERT(!entry.empty() || mode_ == Mode::numbered);
   queued_.push_back(calls_.add(
       {.entry = std::move(entry), .done = std::move(done), .until_ms = deadline_ms, .ordered = true}));
   needs_round_ = true;
 }
 
-void WriteSequencer::propose(Replica<Payload>& replica, const Epoch& leader, bool may_number) {
+void WriteSequencer::propose(Replica<Payload>& replica, const Epoch& leader) {
   needs_round_ = held_back_ = false;
   while (!proposed_.empty() && calls_.find(proposed_.front()) == nullptr) proposed_.pop_front();
   while (!queued_.empty() && calls_.find(queued_.front()) == nullptr) queued_.pop_front();
   check_invariants();
-  if (calls_.open() == 0 || !leader || !requeue_lost_writes(leader, may_number)) return;
-  if (proposed_.empty() && may_number) mode_ = Mode::numbered;
+  if (calls_.open() == 0 || !leader) return;
+  requeue_lost_writes(leader);
 
   for (; !queued_.empty(); queued_.pop_front()) {
     const uint64_t id = queued_.front();
@@ -59,51 +58,31 @@ void WriteSequencer::propose(Replica<Payload>& replica, const Epoch& leader, boo
       finish(id, {Ending::Kind::full, number.error().text});
       continue;
     }
-    if (mode_ == Mode::unnumbered) paths_.count(HostPath::write_unnumbered);
     if (call->in_flight)
       paths_.count(HostPath::write_retried);
     else
       uncommitted_bytes_ += call->entry.size();
-    // Only a number keeps two copies of a write from both taking effect.
-    PAXO_ASSERT(call->number == 0 && (mode_ == Mode::numbered || !call->sent));
+    PAXO_ASSERT(call->number == 0);
     calls_.asked(id, *number);
     proposed_.push_back(id);
   }
   check_invariants();
 }
 
-/// Puts the proposed writes back in the queue if they must be retried. Returns false if the queued writes
-/// must wait, because they could overtake a write whose outcome is not known yet.
-bool WriteSequencer::requeue_lost_writes(const Epoch& leader, bool may_number) {
-  const bool numbered = mode_ == Mode::numbered;
-  const bool leader_changed = leader != leader_;
+/// Puts the proposed writes back in the queue if they must be retried.
+void WriteSequencer::requeue_lost_writes(const Epoch& leader) {
   const bool retry =
-      may_have_lost_ || (numbered ? leader_changed && (!config_.tells_outcome || newest_unanswered_ != 0)
-                                  : leader_changed || may_number);
-  const auto is_undecided = [this](uint64_t id) {
-    const Calls::Call* call = calls_.find(id);
-    return call != nullptr && call->sent;
-  };
-  if (retry && !numbered && std::ranges::any_of(proposed_, is_undecided)) {
-    paths_.count(HostPath::write_waited_for_outcome);
-    return false;
-  }
+      may_have_lost_ || (leader != leader_ && (!config_.tells_outcome || newest_unanswered_ != 0));
   for (; retry && !proposed_.empty(); proposed_.pop_back()) {
     const uint64_t id = proposed_.back();
     const Calls::Call* call = calls_.find(id);
     if (call == nullptr) continue;
-    if (!numbered && id < newest_effective_) {
-      paths_.count(HostPath::write_overtaken);
-      finish(id, {Ending::Kind::never, "the leader changed, and a later write was applied before this one"});
-      continue;
-    }
     calls_.take_number(call->number);  // Reports about the earlier copy must not cause another retry.
     queued_.push_front(id);
   }
   if (retry) newest_unanswered_ = 0;
   may_have_lost_ = false;
   leader_ = leader;
-  return true;
 }
 
 /// Flow control. The proposals of one round become one message and one WAL record, so too many entries at
@@ -118,7 +97,6 @@ bool WriteSequencer::fits(const Calls::Call& call) const {
 
 Payload WriteSequencer::encode(uint64_t id, const Calls::Call& call) {
   const std::string_view content = call.reads() ? std::string_view(&kReadMark, 1) : call.entry;
-  if (mode_ == Mode::unnumbered) return Payload(content);
   const uint64_t predecessor = proposed_.empty() ? 0 : proposed_.back();
   PAXO_ASSERT(predecessor < id);
   buffer_.assign(1, kNumberedEntry);
@@ -135,10 +113,8 @@ bool WriteSequencer::hear(const News<Payload>& news) {
     committed_.add(news.index, id);
   else if (news.fate == Fate::never)
     copy_had_no_effect(*calls_.find(id));
-  else if (mode_ == Mode::numbered)
-    record_unanswered(id);
   else
-    finish(id, {Ending::Kind::unknown, news.reason});
+    record_unanswered(id);
   return true;
 }
 
@@ -161,7 +137,7 @@ void WriteSequencer::observe_log(LogIndex applied, LogIndex length) {
 void WriteSequencer::write_applied(uint64_t sequence, std::string reply) {
   const Calls::Call* call = calls_.find(sequence);
   if (call == nullptr) return;
-  PAXO_ASSERT(mode_ == Mode::numbered && call->sent);
+  PAXO_ASSERT(call->sent);
   finish(sequence, {Ending::Kind::done, std::move(reply)});
 }
 
@@ -172,18 +148,15 @@ void WriteSequencer::snapshot_installed(uint64_t sequence) {
   }
 }
 
-void WriteSequencer::settle(LogIndex applied, AppliedReplies& replies) {
-  committed_.release(applied, [&](uint64_t id, LogIndex index) {
-    Calls::Call* call = calls_.find(id);
-    if (call == nullptr) return;
-    // A numbered write ends when it is applied, so this copy was skipped.
-    if (mode_ == Mode::numbered) return copy_had_no_effect(*call);
-    finish(id, replies.take(index));
+void WriteSequencer::settle(LogIndex applied) {
+  committed_.release(applied, [&](uint64_t id, LogIndex /*index*/) {
+    // A write ends when it is applied, so if it is still open, this copy was skipped.
+    if (Calls::Call* call = calls_.find(id)) copy_had_no_effect(*call);
   });
 }
 
 void WriteSequencer::leader_reconnected() {
-  if (mode_ == Mode::numbered && !config_.tells_outcome) may_have_lost_ = needs_round_ = true;
+  if (!config_.tells_outcome) may_have_lost_ = needs_round_ = true;
 }
 
 void WriteSequencer::copy_had_no_effect(Calls::Call& call) {
@@ -224,18 +197,15 @@ void WriteSequencer::finish(uint64_t id, Ending ending) {
   const bool may_have_effect = ending.kind == Ending::Kind::done || ending.kind == Ending::Kind::unknown;
   // A write is never reported as having had no effect while a copy of it can still commit.
   PAXO_ASSERT(may_have_effect || !call->sent || call->reads());
-  if (may_have_effect) newest_effective_ = std::max(newest_effective_, id);
-  if (mode_ == Mode::numbered && ending.kind == Ending::Kind::unknown)
-    newest_abandoned_ = std::max(newest_abandoned_, id);
-  // Queued writes may have been waiting for this one's room or for its outcome.
-  if (held_back_ || (mode_ == Mode::unnumbered && !queued_.empty())) needs_round_ = true;
+  if (ending.kind == Ending::Kind::unknown) newest_abandoned_ = std::max(newest_abandoned_, id);
+  // Queued writes may have been waiting for this one's room.
+  if (held_back_) needs_round_ = true;
   replies_.push_counted(calls_.end(id), std::move(ending));
 }
 
 void WriteSequencer::check_invariants() const {
   PAXO_ASSERT(proposed_.size() + queued_.size() >= calls_.open());
   PAXO_ASSERT(proposed_.empty() || queued_.empty() || proposed_.back() < queued_.front());
-  PAXO_ASSERT(mode_ == Mode::numbered || newest_abandoned_ == 0);
 }
 
 }  // namespace paxoscope::native

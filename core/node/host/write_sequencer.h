@@ -1,4 +1,7 @@
 // Proposes this server's writes so that they take effect in the order in which they were requested.
+//
+// Writes carry a WriteHeader (write_order.h). They are pipelined, and all open ones are proposed again, in
+// order, whenever one of them may have been lost.
 #pragma once
 
 #include <cstdint>
@@ -17,15 +20,6 @@ namespace paxoscope::native {
 /// write is older than every queued one. A write's ID is its sequence number.
 class WriteSequencer {
  public:
-  enum class Mode : uint8_t {
-    /// A member may not understand numbered entries. Writes are pipelined to one leader at a time: after a
-    /// leader change, new writes wait for the outcome of the earlier ones.
-    unnumbered,
-    /// Writes carry a WriteHeader (write_order.h). They are pipelined, and all open ones are proposed again,
-    /// in order, whenever one of them may have been lost. This mode is final.
-    numbered,
-  };
-
   struct Config {
     ServerId server = 0;
     uint32_t incarnation = 0;
@@ -40,17 +34,17 @@ class WriteSequencer {
   /// Queues a write. An empty entry is a read that must follow the earlier writes. Deadlines must not fall.
   void add(std::string entry, NodeCore::Done done, int64_t deadline_ms);
   /// Proposes what is queued, as far as order and flow control allow. `leader` is the epoch of a leader that
-  /// this server can reach, or none. `may_number` says that every member understands numbered entries.
-  void propose(Replica<Payload>& replica, const Epoch& leader, bool may_number);
+  /// this server can reach, or none.
+  void propose(Replica<Payload>& replica, const Epoch& leader);
 
   /// Takes the replica's report on a proposal. Returns false if the proposal is none of these writes.
   bool hear(const News<Payload>& news);
-  /// Reports that the numbered write with this sequence number has been applied.
+  /// Reports that the write with this sequence number has been applied.
   void write_applied(uint64_t sequence, std::string reply);
   /// Reports that a snapshot was installed which includes this server's writes up to `sequence`.
   void snapshot_installed(uint64_t sequence);
   /// Settles the proposals that the replica has reported as committed at or before `applied`.
-  void settle(LogIndex applied, AppliedReplies& replies);
+  void settle(LogIndex applied);
   /// Reports that the log has no uncommitted entries, or that its commit index has advanced.
   void log_progressed() { uncommitted_bytes_ = 0; }
   /// Reports how far the log is applied, and how long it is. Call it after hear() and settle().
@@ -63,7 +57,6 @@ class WriteSequencer {
   void expire(int64_t now_ms, bool leader_reachable);
   void shut_down();
 
-  Mode mode() const { return mode_; }
   bool has_queued() const { return !queued_.empty(); }
   /// Returns whether writes are held back only by earlier ones that have timed out. Those may have been lost,
   /// so the log may never progress unless something else is proposed.
@@ -74,7 +67,7 @@ class WriteSequencer {
   int64_t deadline_ms() const;
 
  private:
-  bool requeue_lost_writes(const Epoch& leader, bool may_number);
+  void requeue_lost_writes(const Epoch& leader);
   bool fits(const Calls::Call& call) const;
   Payload encode(uint64_t id, const Calls::Call& call);
   void record_unanswered(uint64_t id);
@@ -85,7 +78,6 @@ class WriteSequencer {
   Config config_;
   ReplyQueue& replies_;
   PathCounters& paths_;
-  Mode mode_ = Mode::unnumbered;
   Calls calls_;
   std::deque<uint64_t> proposed_;  ///< Both queues may still hold the IDs of writes that have ended.
   std::deque<uint64_t> queued_;
@@ -95,8 +87,7 @@ class WriteSequencer {
   bool held_back_ = false;          ///< Flow control stopped the last call of propose().
   bool needs_round_ = false;        ///< Something has changed since the last call of propose().
   size_t uncommitted_bytes_ = 0;    ///< The size of the writes proposed since the log last progressed.
-  uint64_t newest_effective_ = 0;   ///< The newest write that took effect or may have.
-  uint64_t newest_abandoned_ = 0;   ///< The newest numbered write that ended with an unknown outcome.
+  uint64_t newest_abandoned_ = 0;   ///< The newest write that ended with an unknown outcome.
   uint64_t newest_unanswered_ = 0;  ///< The newest write whose outcome the replica gave up waiting for, or 0.
   std::optional<LogIndex> unanswered_at_;  ///< The log's length at that time.
   std::string buffer_;                     ///< Reused by encode().

@@ -64,10 +64,9 @@ class SocketNetwork final : public PeerNetwork {
   void send_apart(ServerId to, RecordKind kind, std::string_view payload) override {
     peers_.send_apart(to, kind, payload);
   }
-  void send_gossip(ServerId to, std::string_view message) override { peers_.send_gossip(to, message); }
   void hang_up(ServerId from) override { peers_.hang_up(from); }
   void turn_away(ServerId from, std::string_view reason) override { peers_.turn_away(from, reason); }
-  ServerSet replace_silent(ServerSet peers) override { return peers_.replace_silent(peers); }
+  ServerSet replace_silent() override { return peers_.replace_silent(); }
   void close() override { peers_.close(); }
   bool connected(ServerId to) const override { return peers_.connected(to); }
   bool accepted(ServerId to) const override { return peers_.accepted(to); }

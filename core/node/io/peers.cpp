@@ -255,11 +255,10 @@ void Peers::connect(const Hello& own, const std::vector<ServerAddress>& others) 
 void Peers::send(ServerId to, std::string_view message) { parts_->links.send(to, message); }
 void Peers::flush() { parts_->links.flush(); }
 void Peers::send_apart(ServerId to, RecordKind kind, std::string_view payload) { parts_->links.send_apart(to, kind, payload); }
-void Peers::send_gossip(ServerId to, std::string_view message) { parts_->links.send_gossip(to, message); }
 PeerTraffic Peers::traffic(ServerId to) const { return parts_->links.traffic(to); }
 void Peers::hang_up(ServerId from) { parts_->links.hang_up(from); }
 void Peers::turn_away(ServerId from, std::string_view reason) { parts_->links.turn_away(from, reason); }
-ServerSet Peers::replace_silent(ServerSet peers) { return parts_->links.replace_silent(peers); }
+ServerSet Peers::replace_silent() { return parts_->links.replace_silent(); }
 bool Peers::connected(ServerId to) const { return parts_->links.connected(to); }
 bool Peers::accepted(ServerId to) const { return parts_->links.accepted(to); }
 std::string Peers::problem(ServerId to) const { return parts_->links.problem(to); }

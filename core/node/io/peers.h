@@ -46,7 +46,7 @@ class Peers {
     std::function<std::string(const Hello&)> host_of = {};
     /// Reports that a connection claiming to be server `id` (0 for a new server) was refused for its certificate. Optional.
     std::function<void(ServerId id, const std::string& reason)> rejected = {};
-    /// Receives what send_gossip() sent. Optional.
+    /// Receives a record of gossip. Optional.
     std::function<void(std::string_view message)> gossip = {};
     /// Takes over a watcher's connection and returns an empty string, or returns why it is refused. Optional.
     std::function<std::string(std::shared_ptr<Channel>, const WatchRequest&)> watch = {};
@@ -72,18 +72,16 @@ class Peers {
   void flush();
   /// A record of its own, which is no message of the protocol.
   void send_apart(ServerId to, RecordKind kind, std::string_view payload);
-  /// Does nothing unless that server has shown that it understands gossip.
-  void send_gossip(ServerId to, std::string_view message);
   PeerTraffic traffic(ServerId to) const;
   /// What this server has sent before is dropped, and it has to say anew who it is.
   void hang_up(ServerId from);
   /// Refuses the connection from that server, although its hello was admitted.
   void turn_away(ServerId from, std::string_view reason);
-  /// Replaces the connections to `peers` on which nothing has been acknowledged during several calls, and returns the
-  /// peers that have just fallen silent. Call it once a second, for the peers whose hello has Hello::kSince04, if the own one has it too.
-  ServerSet replace_silent(ServerSet peers);
+  /// Replaces the connections on which nothing has been acknowledged during several calls, and returns the
+  /// peers that have just fallen silent. Call it once a second.
+  ServerSet replace_silent();
   bool connected(ServerId to) const;
-  /// Whether the connection to that server is open and the server has not refused it.
+  /// Whether the connection to that server is open and the server has welcomed it.
   bool accepted(ServerId to) const;
   /// Why that server, or its certificate, currently prevents a connection. Empty if it is accepted or simply unreachable.
   std::string problem(ServerId to) const;

@@ -83,8 +83,8 @@ bool IncomingLink::take_hello(std::string_view payload) {
   links_->hang_up(hello.id);
   from_ = hello.id;
   seed_ = hello.seed;
-  if (hello.has_format_2()) send(seed_, RecordKind::welcome, hello.is_since_0_4() ? kAcknowledgement : "");
-  if (hello.is_since_0_4()) next_acknowledgement_ms_ = context.now_ms() + kAcknowledgementIntervalMs;
+  send(seed_, RecordKind::welcome, kAcknowledgement);
+  next_acknowledgement_ms_ = context.now_ms() + kAcknowledgementIntervalMs;
   context.connected(from_);
   return true;
 }

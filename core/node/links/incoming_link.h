@@ -69,7 +69,7 @@ class IncomingLink : public std::enable_shared_from_this<IncomingLink> {
   ServerId from_ = 0;
   uint64_t seed_ = 0;
   uint64_t records_ = 0;
-  int64_t next_acknowledgement_ms_ = kNoDeadline;  ///< Never, unless the hello asks for them.
+  int64_t next_acknowledgement_ms_ = kNoDeadline;  ///< Never, until the hello is admitted.
   bool answered_ = false;
 };
 

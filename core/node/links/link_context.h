@@ -14,7 +14,8 @@ namespace paxoscope::native {
 /// The limit for a hello, and for the record that answers it.
 inline constexpr size_t kMaxHelloBytes = 4'096;
 
-/// The payload of a welcome from a server that repeats it whenever bytes arrive. Older servers send none.
+/// The payload of a welcome, which is repeated whenever bytes arrive. Without it, a server of 0.6.0 would
+/// not replace a silent connection.
 inline constexpr std::string_view kAcknowledgement = "+";
 
 /// Peers::Host documents the callbacks. Only `gossip`, `update_hello` and `fragment` may be empty.

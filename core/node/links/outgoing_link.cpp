@@ -21,15 +21,6 @@ OutgoingLink::OutgoingLink(const LinkContext& context, Hello own, ServerAddress 
   own_.to = to_.id;
 }
 
-bool OutgoingLink::accepted() const {
-  // Older servers send no welcome, so silence counts as one. A server that refused the last attempt gets much
-  // longer, because it may only be slow to refuse this one.
-  constexpr int64_t kRefusalWaitMs = 500, kRepeatedRefusalWaitMs = 10'000;
-  const bool expects_refusal = !problem_.empty() && own_.has_format_2();  // Only that format gets a welcome.
-  const int64_t wait_ms = expects_refusal ? kRepeatedRefusalWaitMs : kRefusalWaitMs;
-  return connected_ && (welcomed_ || (!was_silent_ && context_.now_ms() >= greeted_ms_ + wait_ms));
-}
-
 void OutgoingLink::close() {
   closed_ = true;
   reset();
@@ -95,7 +86,6 @@ void OutgoingLink::on_connected() {
   records_ = 1;
   queue_ = hello_record(own_);
   connected_ = awaits_answers_ = true;
-  greeted_ms_ = context_.now_ms();
   if (problem_.empty()) retry_ms_ = kFirstRetryMs;
   write();
   context_.connected(to_.id);
@@ -130,7 +120,6 @@ void OutgoingLink::on_received(std::string_view bytes) {
     }
     if (!whole || found.record.kind != RecordKind::welcome) return retry();
     welcomed_ = true;
-    awaits_answers_ = found.record.payload == kAcknowledgement;
     answer_.erase(0, found.bytes);
   }
 }

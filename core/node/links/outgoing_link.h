@@ -44,9 +44,8 @@ class OutgoingLink {
 
   [[nodiscard]] const ServerAddress& to() const { return to_; }
   [[nodiscard]] bool connected() const { return connected_; }
-  [[nodiscard]] bool welcomed() const { return welcomed_; }
-  /// Returns whether the connection is open and the server has not refused it.
-  [[nodiscard]] bool accepted() const;
+  /// Returns whether the connection is open and the server has welcomed it.
+  [[nodiscard]] bool accepted() const { return connected_ && welcomed_; }
   /// Returns why the last attempt that reached the server failed, unless a later one has succeeded.
   [[nodiscard]] std::string problem() const { return accepted() ? "" : problem_; }
   [[nodiscard]] const PeerTraffic& traffic() const { return traffic_; }
@@ -92,8 +91,7 @@ class OutgoingLink {
   bool connected_ = false;
   bool welcomed_ = false;
   bool writing_ = false;
-  int64_t greeted_ms_ = 0;
-  bool awaits_answers_ = false;  ///< False while dialing, and if the server sends no acknowledgements.
+  bool awaits_answers_ = false;  ///< False while dialing.
   uint32_t silent_checks_ = 0;
   uint64_t records_ = 0;
   uint64_t messages_in_write_ = 0;  ///< While `writing_`.

@@ -43,11 +43,6 @@ void PeerLinks::send_apart(ServerId to, RecordKind kind, std::string_view payloa
   if (OutgoingLink* link = outgoing_to(to)) link->send_apart(kind, payload);
 }
 
-void PeerLinks::send_gossip(ServerId to, std::string_view message) {
-  if (OutgoingLink* link = outgoing_to(to); link != nullptr && link->welcomed())
-    link->send_apart(RecordKind::gossip, message);
-}
-
 void PeerLinks::hang_up(ServerId from) {
   while (const auto link = incoming_from(from)) link->close();
 }
@@ -57,10 +52,10 @@ void PeerLinks::turn_away(ServerId from, std::string_view reason) {
   if (link) link->answered_ ? link->close() : link->answer(link->seed_, RecordKind::refusal, reason);
 }
 
-ServerSet PeerLinks::replace_silent(ServerSet peers) {
+ServerSet PeerLinks::replace_silent() {
   ServerSet replaced = 0;
   for (const auto& link : outgoing_)
-    if (contains(peers, link->to().id) && link->replace_if_silent()) replaced |= server_bit(link->to().id);
+    if (link->replace_if_silent()) replaced |= server_bit(link->to().id);
   return replaced;
 }
 

@@ -33,10 +33,9 @@ class PeerLinks final : public PeerNetwork {
   void send(ServerId to, std::string_view message) override;
   void flush() override;
   void send_apart(ServerId to, RecordKind kind, std::string_view payload) override;
-  void send_gossip(ServerId to, std::string_view message) override;
   void hang_up(ServerId from) override;
   void turn_away(ServerId from, std::string_view reason) override;
-  ServerSet replace_silent(ServerSet peers) override;
+  ServerSet replace_silent() override;
   void close() final;
 
   [[nodiscard]] bool connected(ServerId to) const override;

@@ -7,8 +7,6 @@
 //   probe    its time       ->
 //                           <-   probe    ProbeReply, after all earlier events
 //                           <-   gap      events were dropped; the full state follows
-//
-// A server of release 0.0.2 does not know the first record, and closes the connection.
 #pragma once
 
 #include <cstdint>

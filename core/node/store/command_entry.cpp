@@ -1,6 +1,5 @@
 #include "node/store/command_entry.h"
 
-#include "base/assert.h"
 #include "replica/codec.h"
 
 namespace paxoscope::native {
@@ -69,12 +68,11 @@ Result<void> decode_command_entry(std::string_view bytes, CommandEntry& entry) {
   return {};
 }
 
-void encode_command_request(resp::Words words, uint8_t version, uint64_t time_ms, std::string& out) {
-  PAXO_ASSERT(version == 1 || version == 2);
+void encode_command_request(resp::Words words, uint64_t time_ms, std::string& out) {
   constexpr size_t kLengthBytes = 4;
   out.resize(kLengthBytes);
   resp::append_command(words, out);
-  if (version == 2) out += kVersion2Marker;
+  out += kVersion2Marker;
   // Both numbers fit into a string's inline storage.
   ByteWriter numbers;
   numbers.number(out.size() - kLengthBytes, kLengthBytes);

@@ -9,9 +9,7 @@
 // Version 3 is used only for these two. BODY is a list of WatchedKey and then the commands as one string,
 // both in the encoding of replica/codec.h.
 // Each COMMAND is a RESP array. An entry is always applied by the rules of its own version (see
-// StoreState::entry_version), so replaying a log gives the state that clients saw. The marker follows the
-// command because a server that knows only version 1 ignores trailing bytes, and so still applies the
-// commands that it knows. While such a server is known to be a member, only version 1 is written.
+// StoreState::entry_version), so replaying a log gives the state that clients saw. Version 1 is only read.
 #pragma once
 
 #include <cstdint>
@@ -52,8 +50,8 @@ Result<CommandEntry> decode_command_entry(std::string_view bytes);
 /// The same, but reuses the memory of `entry`.
 Result<void> decode_command_entry(std::string_view bytes, CommandEntry& entry);
 
-/// Replaces `out` with an encoded Request for a single command that writes, in entry version 1 or 2. It
-/// copies the words once, and allocates nothing if `out` has the capacity.
-void encode_command_request(resp::Words words, uint8_t version, uint64_t time_ms, std::string& out);
+/// Replaces `out` with an encoded Request for a single command that writes. It copies the words once, and
+/// allocates nothing if `out` has the capacity.
+void encode_command_request(resp::Words words, uint64_t time_ms, std::string& out);
 
 }  // namespace paxoscope::native

@@ -12,8 +12,6 @@ namespace paxoscope::native {
 namespace {
 
 constexpr const char* kStoreFull = "the store has reached its limit of 1 GiB; delete keys to make room";
-constexpr const char* kUpgradeFirst = "TRYAGAIN transactions and SETNX are unavailable until every member has been upgraded to this version";
-constexpr const char* kUpgradeBeforeWatch = "TRYAGAIN WATCH is unavailable until every member runs version 0.2.0 or later";
 constexpr size_t kMaxKeptWordBytes = 256;  ///< A finished request frees a larger buffer.
 
 constexpr const char* kClientGone = "ERR the connection was closed";
@@ -56,7 +54,6 @@ Here Requests::here() const {
 
 void Requests::execute(Client& client, const Transaction& transaction, const Answer& answer) {
   if (transaction.may_grow && machine_.bytes() > kMostStateBytes) return answer(error_of({Ending::Kind::full, kStoreFull}));
-  if (transaction.writes && node_.member_versions().older_member) return answer(resp::error_reply(kUpgradeFirst));
   if (!transaction.writes) return execute_read_only(client, transaction, answer);
   const ReplySize size = begin_write({transaction.reply_bound, transaction_reservation(transaction)});
   propose(encode_watched_transaction_entry(transaction.store_commands, transaction.watched),
@@ -133,7 +130,6 @@ void Requests::end_write(const ReplySize& size) {
 }
 
 void Requests::watch(Client& client, resp::Words words, Answer answer) {
-  if (!machine_.state().uses_watch && node_.member_versions().member_without_format_3) return answer(resp::error_reply(kUpgradeBeforeWatch));
   propose(encode_watch_entry(words), [&client, answer = std::move(answer)](Ending ending) {
     // A WATCH entry whose position the client never learns has no effect that a client could see.
     if (ending.kind == Ending::Kind::unknown) ending.kind = Ending::Kind::never;
@@ -174,10 +170,7 @@ std::string Requests::exec_reply(Client& client, const std::vector<Transaction::
 void Requests::write(const Client& client, const ClientCommand& command, resp::Words words, Answer answer) {
   if (machine_.bytes() > kMostStateBytes && command.name != "DEL")
     return answer(error_of({Ending::Kind::full, kStoreFull}));
-  // All members must apply an entry by the same rules, so a mixed cluster keeps to version 1.
-  const bool upgraded = !node_.member_versions().older_member;
-  if (!upgraded && command.name == "SETNX") return answer(resp::error_reply(kUpgradeFirst));
-  encode_command_request(words, upgraded ? 2 : 1, clock_(), entry_);
+  encode_command_request(words, clock_(), entry_);
   const size_t index = add_pending();
   pending_[index].answer = std::move(answer);
   pending_[index].version = client.version;

@@ -6,10 +6,6 @@
 
 namespace paxoscope::native {
 
-void StoreService::configure(NodeOptions& options) const {
-  options.requires_format_3 = [this] { return values_.state().uses_watch; };
-}
-
 Commands& StoreService::attach(NodeCore& node) {
   PAXO_ASSERT(!requests_);
   return requests_.emplace(node, values_, clock_);

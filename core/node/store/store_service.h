@@ -2,7 +2,6 @@
 // simulator assemble them:
 //
 //   StoreService store(clock);
-//   store.configure(options);
 //   node = open(options, store.machine());
 //   Commands& commands = store.attach(node);  // A register has RegisterRequests instead.
 #pragma once
@@ -31,8 +30,6 @@ class StoreService final : private NodeCore::Machine {
   StoreService(const StoreService&) = delete;
   StoreService& operator=(const StoreService&) = delete;
 
-  /// Sets the options that depend on the store.
-  void configure(NodeOptions& options) const;
   /// Returns the state machine for the node. It does not validate proposals, because they all come from
   /// attach()'s commands, which have been parsed already.
   NodeCore::Machine& machine() { return *this; }

@@ -89,8 +89,7 @@ void ServerLink::request_events() {
     if (connected_) return disconnect("the connection was lost", kReconnectUs);
     if (error.category() == boost::asio::error::get_ssl_category())
       return disconnect("the TLS handshake failed: " + channel_->describe(error), kReconnectAfterRefusalUs);
-    disconnect(tls_ ? "it reports no events; it may be running an older release"
-                    : "it reports no events; it may be running an older release, or require TLS",
+    disconnect(tls_ ? "it reports no events" : "it reports no events; it may require TLS",
                kReconnectAfterRefusalUs);
   };
   stream_ = std::make_shared<RecordStream>(channel_, request.seed, kMaxEventRecordBytes);

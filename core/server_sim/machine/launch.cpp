@@ -29,8 +29,8 @@ std::string describe(const ServerSettings& settings) {
                                                           : "quorum";
   return concat("--election-ms ", settings.election_ms, " --timeout-ms ", settings.timeout_ms, " --reads ",
                 reads, " (a snapshot every ", settings.snapshot_bytes, " bytes, compaction ",
-                settings.retained_bytes, " bytes later, peer queues of ", settings.peer_queue_bytes, " bytes",
-                settings.number_writes ? ")" : ", no numbered writes)");
+                settings.retained_bytes, " bytes later, peer queues of ", settings.peer_queue_bytes,
+                " bytes)");
 }
 
 }  // namespace paxoscope::native::sim

@@ -21,15 +21,13 @@ struct ServerSettings {
   uint32_t election_ms = 300;
   uint32_t timeout_ms = 2'000;
   ReadPath reads = ReadPath::read_index;
-  /// False makes the server announce data format 1. A cluster that has numbered a write refuses it.
-  bool number_writes = true;
   uint64_t snapshot_bytes = 8'000;     ///< A snapshot is taken after this many bytes of WAL records.
   uint64_t retained_bytes = 2'000;     ///< The log is compacted this many bytes after a snapshot.
   uint64_t peer_queue_bytes = 64'000;  ///< Messages to a peer are dropped beyond this backlog.
 };
 
 /// Draws small timeouts and thresholds, so that a run of a few seconds reaches the rare paths. The read mode
-/// is `lease` only if `leases` is true, and `number_writes` is always true.
+/// is `lease` only if `leases` is true.
 ServerSettings draw_settings(Rng& random, bool leases);
 /// Raises the thresholds and the timeout for a cluster with a bandwidth. As in a real server, several large
 /// values then fit between two snapshots, and into a request's timeout.

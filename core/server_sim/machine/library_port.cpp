@@ -42,7 +42,7 @@ void LibraryPort::propose(SocketId socket, std::string_view entry) {
 
 void LibraryPort::propose_once(SocketId socket, resp::Words words) {
   std::string entry;
-  encode_command_request(words.subspan(3), 2, wall_ms_(), entry);
+  encode_command_request(words.subspan(3), wall_ms_(), entry);
   const CommandId id{parse_integer<uint64_t>(words[1]).value_or(0),
                      parse_integer<uint64_t>(words[2]).value_or(0)};
   node_.propose_once(id, entry, [this, socket](const Ending& ending) {

@@ -90,12 +90,10 @@ NodeOptions ServerProcess::node_options() const {
   options.election_ms = launch.settings.election_ms;
   options.patience_ms = launch.settings.timeout_ms;
   options.reads = launch.settings.reads;
-  options.number_writes = launch.settings.number_writes;
   options.require_tls = true;
   options.names = OptionNames::flags();
   options.explain = static_cast<bool>(setup_.observe);
   if (setup_.log) options.tell = options.warn = setup_.log;
-  store_.configure(options);
   return options;
 }
 

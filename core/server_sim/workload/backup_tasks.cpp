@@ -157,7 +157,6 @@ void BackupTasks::restore() {
 
   std::vector<ServerSettings> servers = played_.servers;
   if (random_.chance_permille(400)) servers.resize(random_.between(1, 3), servers.front());
-  for (ServerSettings& settings : servers) settings = upgraded(settings);
   const std::vector<MachineId> reused = stop_cluster(servers.size());
   if (testbed_.failure()) return;
   std::vector<MachineId> machines = reused;

@@ -60,7 +60,6 @@ void CaseDriver::run_with_faults(const std::function<void()>& start_clients,
 }
 
 void CaseDriver::recover(const std::function<bool()>& have_clients_finished) {
-  membership.upgrade();
   write_at_every_member();
   membership.wait_until_settled();
   testbed.insist("the clients' last requests", [&] {
@@ -81,13 +80,11 @@ void CaseDriver::write_at_every_member() {
                    [&] { return serves_write(testbed, server->machine); });
 }
 
-/// A server that does not number its writes promises less about their order, so that must not last.
 bool CaseDriver::have_all_caught_up() {
   std::optional<LogIndex> applied;
   for (const ServerEntry* server : inventory.members()) {
     const std::optional<NodeStatus> status = testbed.cluster.status(server->machine);
-    if (!status || !status->all_upgraded || status->applied != applied.value_or(status->applied))
-      return false;
+    if (!status || status->applied != applied.value_or(status->applied)) return false;
     applied = status->applied;
   }
   return true;

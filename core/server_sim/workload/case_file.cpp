@@ -14,7 +14,9 @@ namespace paxoscope::native::sim::workload {
 namespace {
 
 constexpr const char* kCaseVersionKey = "server_case";
-constexpr int64_t kCaseVersion = 2;  ///< Version 2 adds the bandwidths.
+/// Version 2 adds the bandwidths. Version 3 drops the servers of older releases: the setting `number_writes`
+/// and the task `upgrade`.
+constexpr int64_t kCaseVersion = 3;
 constexpr TimeUs kMaxCaseTime = 60'000'000;
 
 using Names = std::vector<std::string_view>;
@@ -40,7 +42,6 @@ void case_keys(Table& table, ServerSettings& settings) {
   table.number("election_ms", settings.election_ms, 50, 60'000);
   table.number("timeout_ms", settings.timeout_ms, 1, 600'000);
   table.choice("reads", settings.reads, {"log", "quorum", "lease"});
-  table.flag("number_writes", settings.number_writes);
   table.number("snapshot_bytes", settings.snapshot_bytes, 1, kMaxBytes);
   table.number("retained_bytes", settings.retained_bytes, 0, kMaxBytes);
   table.number("peer_queue_bytes", settings.peer_queue_bytes, 1, kMaxBytes);
@@ -110,7 +111,8 @@ class CaseTableWriter : public TomlWriter {
 /// Keeps the first error, and leaves the values that it cannot read as they are.
 class CaseTableReader {
  public:
-  CaseTableReader(const TomlNode& table, std::optional<std::string>& error) : table_(table), error_(error) {}
+  CaseTableReader(const TomlNode& table, int64_t version, std::optional<std::string>& error)
+      : table_(table), version_(version), error_(error) {}
 
   template <class Number>
   void number(const char* key, Number& value, int64_t min, int64_t max) {
@@ -150,7 +152,12 @@ class CaseTableReader {
     if (node == nullptr) return;
     for (const TomlNode& item : *node) {
       if (!item.is(TomlType::table)) return refuse(item, concat(key, " must be an array of tables"));
-      CaseTableReader table(item, error_);
+      CaseTableReader table(item, version_, error_);
+      // The older servers of such a case play as current ones.
+      if (version_ < 3) {
+        if (is_upgrade_task(item)) continue;
+        table.known_.emplace_back("number_writes");
+      }
       case_keys(table, elements.emplace_back());
       table.refuse_other_keys();
     }
@@ -162,6 +169,10 @@ class CaseTableReader {
   }
 
  private:
+  static bool is_upgrade_task(const TomlNode& step) {
+    const TomlNode* action = step.get("action");
+    return action != nullptr && action->is(TomlType::string) && action->text == "upgrade";
+  }
   const TomlNode* find(const char* key, TomlType type, const std::string& expected) {
     known_.emplace_back(key);
     const TomlNode* node = table_.get(key);
@@ -175,6 +186,7 @@ class CaseTableReader {
   }
 
   const TomlNode& table_;
+  int64_t version_;
   std::optional<std::string>& error_;
   Names known_;
 };
@@ -210,11 +222,9 @@ std::string write_server_case(const ServerCase& saved) {
   ServerCase copy = saved;
   CaseTableWriter table;
   table.line("# Replay this case with: paxoscope fuzz --target server --replay FILE");
-  // A case that earlier releases can play is written so that they can read it.
-  const int64_t version = saved.bandwidth == Bandwidth{} ? 1 : kCaseVersion;
-  table.number(kCaseVersionKey, version, 0, 0);
+  table.number(kCaseVersionKey, kCaseVersion, 0, 0);
   table.choice("protocol", size_t{0}, {saved.protocol->info().id});
-  case_keys(table, copy, version);
+  case_keys(table, copy, kCaseVersion);
   return table.take();
 }
 
@@ -231,7 +241,7 @@ Result<ServerCase> read_server_case(std::string_view text, NodeCore::Protocols p
                        ", but this release reads only versions 1 to ", kCaseVersion, "; upgrade Paxoscope"));
 
   std::optional<std::string> error;
-  CaseTableReader table(document.root(), error);
+  CaseTableReader table(document.root(), mark->number, error);
   int64_t version = 0;
   table.number(kCaseVersionKey, version, 1, kCaseVersion);
   Names protocol_ids;

@@ -58,8 +58,6 @@ struct Operation {
   ServerId server = 0;      ///< Where it was sent first.
   std::vector<Access> accesses = {};
   Outcome outcome = Outcome::unknown;
-  /// The server promises its place in the connection's order even if its outcome stays unknown.
-  bool numbered = true;
   bool is_final = false;   ///< A read after the faults have stopped, or a backup.
   bool is_backup = false;  ///< It stands for what a backup holds.
   /// Order numbers, as in HistoryOperation. An operation with an unknown outcome never returns.

@@ -47,11 +47,6 @@ bool was_sent_before(const Operation& first, const Operation& second) {
   return first.connection != 0 && first.connection == second.connection && first.invoked < second.invoked;
 }
 
-/// Returns whether `first`, if it takes effect at all, must do so before `second`, which was sent after it.
-bool is_pipelined_before(const Operation& first, const Operation& second) {
-  return was_sent_before(first, second) && (first.ok() || first.numbered);
-}
-
 Failure out_of_order(const Operation& first, const Operation& second) {
   return proven_by(Check::connection_order,
                    concat(describe(second), " took effect before ", describe(first),
@@ -126,7 +121,6 @@ class ListOrder {
       }
       auto& [length, earlier] = reached[operation.connection];
       if (before < length && earlier != &operation) return out_of_order(*earlier, operation);
-      if (!operation.ok() && !operation.numbered) continue;
       length = after;
       earlier = &operation;
     }
@@ -179,7 +173,7 @@ Verdict check_register_read(const std::vector<Use>& uses, const Use& read, const
     if (!acknowledged && !was_sent_before(overwriter, reader)) continue;
     if (writer.returned < overwriter.invoked)
       return acknowledged ? write_missed(overwriter, reader) : out_of_order(overwriter, reader);
-    if (is_pipelined_before(writer, overwriter))
+    if (was_sent_before(writer, overwriter))
       return proven_by(Check::connection_order,
                        concat(describe(reader), " saw ", describe(writer), " after ", describe(overwriter),
                               ", which was sent later on the same connection"),

@@ -134,7 +134,6 @@ HistoryRecorder::Handle HistoryRecorder::invoke(MachineId machine, ConnectionId 
   operation.connection = connection;
   operation.server = status ? status->id : 0;
   operation.accesses = std::move(accesses);
-  operation.numbered = status && status->all_upgraded;
   operation.invoked = tick();
   machines_.push_back(machine);
   if (traces_) trace_invocation(testbed_.cluster, machine, operation);

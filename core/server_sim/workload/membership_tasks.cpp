@@ -29,9 +29,6 @@ void MembershipTasks::perform(const CaseStep& task) {
     case Action::move:
       move(member);
       break;
-    case Action::upgrade:
-      upgrade();
-      break;
     case Action::unsupported_join:
       if (supports(played_.protocol->info(), Action::join_learner)) return;
       join_in_vain();
@@ -168,7 +165,7 @@ bool MembershipTasks::expect_refusal(MachineId machine, const char* change, Serv
 }
 
 Launch MembershipTasks::launch_of_next_joiner(bool learner) {
-  return {.settings = upgraded(played_.servers[joins_++ % played_.servers.size()]), .learner = learner};
+  return {.settings = played_.servers[joins_++ % played_.servers.size()], .learner = learner};
 }
 
 bool MembershipTasks::start_joining(ServerEntry& server, Launch& launch) {
@@ -188,7 +185,6 @@ bool MembershipTasks::start_joining(ServerEntry& server, Launch& launch) {
 /// Returns null if the run has failed.
 ServerEntry* MembershipTasks::join(MachineId machine, bool learner) {
   ServerEntry& server = inventory_.add({machine, 0, ServerEntry::Role::joining, true});
-  if (learner) upgrade();
   Launch launch = launch_of_next_joiner(learner);
   const bool joined = testbed_.insist("a new server's join", [&] {
     if (!start_joining(server, launch)) return false;
@@ -269,12 +265,6 @@ void MembershipTasks::remove_without_majority(ServerEntry& victim) {
 }
 
 ServerSet MembershipTasks::request_removal_beside_join(ServerId victim, bool is_healthy) {
-  const auto may_know_older_member = [this](const ServerEntry* server) {
-    const std::optional<NodeStatus> status = testbed_.cluster.status(server->machine);
-    return !status || !status->all_upgraded;
-  };
-  const bool is_conditional = std::ranges::all_of(played_.servers, &ServerSettings::number_writes) ||
-                              std::ranges::none_of(inventory_.members(), may_know_older_member);
   const MachineId machine = any_member();
   const ServerReply reply = testbed_.call(machine, {{"MEMBERS", "REMOVE", concat(victim)}},
                                           is_healthy ? Testbed::kProgressLimit : kCommandPatience);
@@ -284,13 +274,12 @@ ServerSet MembershipTasks::request_removal_beside_join(ServerId victim, bool is_
                   concat("the removal of server ", victim,
                          " took effect on a healthy network, but its client got ", describe(reply)),
                   status->id);
-  if (!is_conditional || !status || reply.is_uncertain() || reply.type == ServerReply::Type::error) return 0;
+  if (!status || reply.is_uncertain() || reply.type == ServerReply::Type::error) return 0;
   ServerSet known = 0;
   for (ServerId id = 1; id <= kMaxServerId - status->ids_left; ++id) known |= server_bit(id);
   return known & ~testbed_.cluster.wanted(machine);
 }
 
-/// Beside older members, the removal may abandon the join. The operator then adds the server.
 void MembershipTasks::remove_during_join(ServerEntry& victim, bool is_healthy) {
   ServerEntry& joiner =
       inventory_.add({testbed_.cluster.add_machine(), 0, ServerEntry::Role::returning, true});
@@ -352,13 +341,10 @@ void MembershipTasks::add(ServerEntry& server, bool force) {
     if (!lists_it(machine)) request(machine, "ADD", server.id, force, 100 * kMillisecond);
     if (testbed_.failure()) return false;
     if (std::exchange(server.needs_start, false)) {
-      // It exits again if it starts before the command has taken effect. Beside older members that refuse no
-      // removed server, it may also go by its own log.
-      const bool awaits_refusal = played_.protocol->info().traits.removed_must_stop ||
-                                  std::ranges::all_of(played_.servers, &ServerSettings::number_writes);
-      server.must_stay = awaits_refusal && is_wanted_at(machine, server.id);
+      // It exits again if it starts before the command has taken effect.
+      server.must_stay = is_wanted_at(machine, server.id);
       if (testbed_.failure()) return false;
-      start_upgraded(server.machine);
+      testbed_.cluster.start(server.machine, testbed_.cluster.launch(server.machine));
     }
     return testbed_.wait_for([&] { return lists_it(machine) && lists_it(server.machine); },
                              300 * kMillisecond) &&
@@ -368,34 +354,11 @@ void MembershipTasks::add(ServerEntry& server, bool force) {
   server.must_stay = false;
 }
 
-void MembershipTasks::start_upgraded(MachineId machine) {
-  Launch launch = testbed_.cluster.launch(machine);
-  launch.settings = upgraded(launch.settings);
-  testbed_.cluster.start(machine, launch);
-}
-
-void MembershipTasks::upgrade() {
-  for (const ServerEntry* server : inventory_.members()) {
-    if (testbed_.failure() || testbed_.cluster.launch(server->machine).settings.number_writes) continue;
-    for (const ServerEntry* other : inventory_.members())
-      if (const auto status = testbed_.cluster.status(other->machine); status && status->all_upgraded)
-        return testbed_.fail(Check::membership,
-                             concat("server ", other->id, " takes server ", server->id,
-                                    " for an upgraded one, which locks it out"),
-                             other->id);
-    testbed_.cluster.crash(server->machine);
-    start_upgraded(server->machine);
-    testbed_.milestones.count(Milestone::server_upgraded);
-    testbed_.sleep(random_.between(1, 200) * kMillisecond);
-  }
-}
-
 void MembershipTasks::transfer(const ServerEntry& leader) {
   testbed_.call(any_member(), {{"LEAD", concat(leader.id)}}, 300 * kMillisecond);
 }
 
 void MembershipTasks::move(ServerEntry& server) {
-  upgrade();  // Older servers neither announce a move nor follow one.
   // If all the others have moved before, the server can find them only at the addresses that it has stored.
   const auto is_ready = [&] { return is_settled() && testbed_.cluster.is_metadata_durable(server.machine); };
   if (!testbed_.insist(concat("preparing the move of server ", server.id), is_ready)) return;

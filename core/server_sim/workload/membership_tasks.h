@@ -21,8 +21,6 @@ class MembershipTasks {
   void overlap_changes();
   /// Waits until every member is running, knows the members, and is connected to each at its current address.
   bool wait_until_settled();
-  /// Restarts, one by one, the members that cannot number their writes, so that they can.
-  void upgrade();
 
  private:
   [[nodiscard]] bool is_settled();
@@ -49,14 +47,13 @@ class MembershipTasks {
   void remove(ServerEntry& server);
   void remove_without_majority(ServerEntry& victim);
   /// Sends one MEMBERS REMOVE. Returns the servers that are not wanted afterwards, or none if the command
-  /// failed or if older members let it abandon a join.
+  /// failed.
   ServerSet request_removal_beside_join(ServerId victim, bool is_healthy);
   void remove_during_join(ServerEntry& victim, bool is_healthy = false);
   void replace(ServerEntry& dead);
   void add_again(ServerEntry& server);
   /// Repeats MEMBERS ADD, and starts the server, until it is a voter.
   void add(ServerEntry& server, bool force);
-  void start_upgraded(MachineId machine);
   void transfer(const ServerEntry& leader);
   void move(ServerEntry& server);
 

@@ -24,7 +24,6 @@ enum class Milestone : uint8_t {
   session_survived_restore,
   session_lost_in_restore,
   snapshot_after_crash,
-  server_upgraded,
   join_retried,
   removed_server_exited,
   unsafe_change_refused,
@@ -36,14 +35,24 @@ enum class Milestone : uint8_t {
 };
 
 /// In the order of the enumerators.
-inline constexpr const char* kMilestoneIds[] = {
-    "operation-ok",          "operation-refused",        "operation-unknown",
-    "watch-aborted",         "session-retried",          "session-repeated",
-    "session-stale-refused", "session-survived-restore", "session-lost-in-restore",
-    "snapshot-after-crash",  "server-upgraded",          "join-retried",
-    "removed-server-exited", "unsafe-change-refused",    "old-server-kept-running",
-    "partial-partition",     "follower-removed",         "idle-history",
-    "changes-overlapped"};
+inline constexpr const char* kMilestoneIds[] = {"operation-ok",
+                                                "operation-refused",
+                                                "operation-unknown",
+                                                "watch-aborted",
+                                                "session-retried",
+                                                "session-repeated",
+                                                "session-stale-refused",
+                                                "session-survived-restore",
+                                                "session-lost-in-restore",
+                                                "snapshot-after-crash",
+                                                "join-retried",
+                                                "removed-server-exited",
+                                                "unsafe-change-refused",
+                                                "old-server-kept-running",
+                                                "partial-partition",
+                                                "follower-removed",
+                                                "idle-history",
+                                                "changes-overlapped"};
 static_assert(std::size(kMilestoneIds) == static_cast<size_t>(Milestone::changes_overlapped) + 1);
 
 class Milestones {

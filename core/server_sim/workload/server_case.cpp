@@ -98,11 +98,6 @@ ServerCase draw_server_case(const Protocol<Payload>& protocol, uint64_t seed) {
   drawn.warm_up = random.chance_permille(800);
   drawn.duration = random.between(1'000, 3'000) * 1'000;
   drawn.servers = draw_founders(random, drawn.leases);
-  // The warm-up lets the servers learn which of them are older.
-  const bool has_older_servers =
-      supports(info, Action::upgrade) && drawn.warm_up && random.chance_permille(100);
-  if (has_older_servers)
-    for (ServerSettings& settings : drawn.servers) settings.number_writes = random.chance_permille(500);
 
   std::vector<Action> requests = draw_enabled_actions(random, info, false);
   requests.insert(requests.end(), {Action::get, Action::set});
@@ -112,12 +107,11 @@ ServerCase draw_server_case(const Protocol<Payload>& protocol, uint64_t seed) {
   drawn.faults = draw_faults(random, random.below(11), 0, drawn.duration);
 
   // A server that has moved must reach one that has not, and that still is a member. Only the operator can
-  // ensure that, so it makes all the moves of a case in which the members change or it makes any. An older
-  // server does not gossip, so the operator upgrades it first.
+  // ensure that, so it makes all the moves of a case in which the members change or it makes any.
   const bool operator_moves = std::any_of(drawn.tasks.begin(), drawn.tasks.end(), [](const CaseStep& task) {
     return task.action == Action::move || task.action >= Action::restore;
   });
-  if (operator_moves || has_older_servers)
+  if (operator_moves)
     std::erase_if(drawn.faults, [](const Fault& fault) { return fault.kind == FaultKind::move; });
   if (random.chance_permille(100)) limit_bandwidth(random, drawn);
   return drawn;

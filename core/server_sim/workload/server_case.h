@@ -37,7 +37,6 @@ enum class Action : uint8_t {
   // What the operator does.
   move,
   unsupported_join,  ///< A join of a kind that the protocol lacks, which must be refused.
-  upgrade,           ///< A rolling restart of the servers that cannot number their writes.
   failover,          ///< See failover_drill.h.
   snapshot,
   interrupted_snapshot,  ///< The server is killed while it writes a snapshot, and is then asked again.
@@ -86,7 +85,6 @@ inline constexpr ActionInfo kActions[] = {
     {"library-once", Requirement::log, 8},
     {"move", Requirement::none, 2},
     {"unsupported-join", Requirement::none, 1},
-    {"upgrade", Requirement::log, 2},
     {"failover", Requirement::log, 3},
     {"snapshot", Requirement::snapshots, 3},
     {"interrupted-snapshot", Requirement::snapshots, 2},
@@ -138,13 +136,6 @@ struct ServerCase {
   std::vector<Fault> faults = {};
   Bandwidth bandwidth = {};
 };
-
-/// Returns the settings of the same server in a release that numbers its writes. Every server but a founder
-/// has them, because a cluster that has numbered a write refuses an older one.
-inline ServerSettings upgraded(ServerSettings settings) {
-  settings.number_writes = true;
-  return settings;
-}
 
 /// Each seed enables a random subset of the actions and faults, so that rare ones meet each other often
 /// (swarm testing).

@@ -75,9 +75,6 @@ void SessionClients::later(Client& client, void (SessionClients::*job)(Client&))
 
 void SessionClients::request_session(Client& client) {
   const MachineId machine = select(inventory_.reachable_machines(), client.random.next());
-  // An older server stands for version 0.0.2, whose `Node` has no sessions.
-  if (front_end_ == FrontEnd::library && !testbed_.cluster.launch(machine).settings.number_writes)
-    return later(client, &SessionClients::request_session);
   attempt(client, machine, {"SESSION"},
           [this, &client, requested = recorder_.tick()](const ServerReply& reply) {
             client.session = session_in(reply, requested);

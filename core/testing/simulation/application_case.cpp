@@ -185,7 +185,6 @@ bool concerns_application(Action task) {
 ServerCase draw_application_case(const Protocol<Payload>& protocol, uint64_t seed) {
   ServerCase drawn = sim::workload::draw_server_case(protocol, seed);
   std::erase_if(drawn.tasks, [](const CaseStep& task) { return !concerns_application(task.action); });
-  for (sim::ServerSettings& settings : drawn.servers) settings = sim::workload::upgraded(settings);
   // The bandwidths suit the store's values. The user's entries may be larger.
   drawn.bandwidth = {};
   EntryNumber next = 0;

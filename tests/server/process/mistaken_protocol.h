@@ -14,7 +14,6 @@ namespace paxoscope::test {
 enum class Mistake : uint8_t {
   none,
   answers_early,  ///< what was written counts before the disk has it
-  calls_failed,   ///< a proposal that was passed on, and of which nobody says what became of it, is told to have failed
   late_time,      ///< a server hears what time it is after it has answered
 };
 
@@ -30,8 +29,6 @@ class MistakenReplica final : public Replica<Payload> {
       own_->tick(std::exchange(late_ticks_, 0));
       own_->take(out);
     }
-    for (News<Payload>& news : out.news)
-      if (mistake_ == Mistake::calls_failed && news.fate == Fate::unknown) news.fate = Fate::never;
   }
 
   void completed(uint64_t write) override { own_->completed(write); }

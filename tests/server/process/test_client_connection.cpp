@@ -244,12 +244,10 @@ TEST_SUITE("client connection") {
       const std::vector<std::string_view> words{"SET", "key", value};
       const std::string command =
           "*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$" + std::to_string(size) + "\r\n" + value + "\r\n";
-      for (const uint8_t version : {1, 2}) {
-        ByteWriter expected;
-        expected.value(Request{version == 1 ? command : command + "#2\r\n", 0x0102030405060708});
-        encode_command_request(words, version, 0x0102030405060708, encoded);
-        CHECK((encoded == expected.bytes()));
-      }
+      ByteWriter expected;
+      expected.value(Request{command + "#2\r\n", 0x0102030405060708});
+      encode_command_request(words, 0x0102030405060708, encoded);
+      CHECK((encoded == expected.bytes()));
     }
   }
 

@@ -128,7 +128,7 @@ class Server {
 /// Three of them. Link 2 · i + j leads from server i to the other ones, in their order; all from 0.
 class Servers {
  public:
-  Servers(Mistake mistake, ReadPath reads, uint32_t patience_ms, bool number_writes = true) {
+  Servers(Mistake mistake, ReadPath reads, uint32_t patience_ms) {
     const std::vector<int> ports = free_ports(3);
     for (size_t from = 0; from < 3; ++from)
       for (size_t to = 0; to < 3; ++to)
@@ -138,7 +138,6 @@ class Servers {
       options.protocol = "raft-both";
       options.id = static_cast<ServerId>(id + 1);
       options.reads = reads;
-      options.number_writes = number_writes;
       options.election_ms = 100;
       options.patience_ms = patience_ms;
       for (size_t to = 0; to < 3; ++to)
@@ -195,8 +194,8 @@ bool waits_for_disk(const char* protocol, Mistake mistake) {
 
 /// A proposal that reaches the leader, whose answers do not come back: is what its client was told true?
 /// Each call has its own cluster, because a proposal whose outcome is unknown could take effect during the next one.
-bool ends_are_true(Mistake mistake, bool number_writes) {
-  Servers servers(mistake, ReadPath::read_index, 700, number_writes);
+bool ends_are_true() {
+  Servers servers(Mistake::none, ReadPath::read_index, 700);
   const size_t leader = servers.leader(), other = (leader + 1) % 3;
   servers.sum(other);  // Both links between the two are now in use.
   servers.set_link(leader, other, Links::State::silent);
@@ -238,11 +237,7 @@ TEST_SUITE("node") {
     }
   }
   TEST_CASE("what was passed on to the leader is not called failed while nobody knows") {
-    for (uint64_t i = 0; i < effort(5, 3, 1); ++i)
-      for (const bool number_writes : {true, false}) CHECK(ends_are_true(Mistake::none, number_writes));
-    // Numbered writes take effect once even if they are proposed twice, which would hide this mistake. It shows only if the proposal
-    // reaches the leader before the follower's election timeout expires.
-    CHECK(eventually([] { return !ends_are_true(Mistake::calls_failed, false); }));
+    for (uint64_t i = 0; i < effort(5, 3, 1); ++i) CHECK(ends_are_true());
   }
   TEST_CASE("a leader that was stopped hears what time it is before it answers") {
     CHECK(reads_are_new(Mistake::none));

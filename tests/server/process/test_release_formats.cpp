@@ -55,6 +55,22 @@ std::string from_hexadecimal(const std::string& text) {
   return bytes;
 }
 
+/// Returns a server case as the current format has it, which lacks the older servers and their upgrade.
+std::string in_current_case_format(std::string text) {
+  if (text.find("disk_bytes_per_second") == std::string::npos)
+    text.insert(text.find("servers = ["), "disk_bytes_per_second = 0\nlink_bytes_per_second = 0\n");
+  const auto erase_all = [&text](std::string_view part) {
+    for (size_t at = text.find(part); at != std::string::npos; at = text.find(part))
+      text.erase(at, part.size());
+  };
+  erase_all("number_writes = true, ");
+  erase_all("number_writes = false, ");
+  erase_all("  { at_us = 1000000, action = \"upgrade\", server = 21, detail = 22 },\n");
+  const std::string_view mark = "server_case = ";
+  text[text.find(mark) + mark.size()] = '3';
+  return text;
+}
+
 TEST_SUITE("release formats") {
   TEST_CASE(
       "peer messages decode to the same kind, sender, receiver and ballot, and encode to the same bytes") {
@@ -100,14 +116,13 @@ TEST_SUITE("release formats") {
     CHECK(hello.address == ServerAddress{2, "two.example", 7102});
   }
 
-  TEST_CASE("a greeting of 0.4.0 still says that its sender acknowledges bytes") {
+  TEST_CASE("the flags in a recorded greeting are those that a server requires") {
     const std::string bytes = source_text("tests/compat/a58d9801/peer-greeting-flags.bin");
     const native::FoundRecord found = native::find_record(bytes, 0);
     REQUIRE(found.state == native::FoundRecord::State::whole);
     const auto hello = from_bytes<native::Hello>(found.record.payload);
     REQUIRE(hello);
-    CHECK(hello->has_format_2());
-    CHECK(hello->is_since_0_4());
+    CHECK(hello->is_supported());
   }
 
   TEST_CASE("a store's snapshot parts in format 2 keep their values, sessions and watched keys") {
@@ -146,7 +161,7 @@ TEST_SUITE("release formats") {
     const std::string text = fixture_since_020("server.case");
     const auto saved = workload::read_server_case(text, server_protocols());
     REQUIRE_MESSAGE(saved, saved.error().text);
-    CHECK(workload::write_server_case(*saved) == text);
+    CHECK(workload::write_server_case(*saved) == in_current_case_format(text));
     // Reading and writing share their tables, so the round trip alone would miss a mistake in those.
     CHECK(saved->seed == UINT64_MAX);
     CHECK(saved->leases);
@@ -173,11 +188,9 @@ TEST_SUITE("release formats") {
     CHECK(text.find("server_case = 2\n") != std::string::npos);
     auto saved = workload::read_server_case(text, server_protocols());
     REQUIRE_MESSAGE(saved, saved.error().text);
-    CHECK(workload::write_server_case(*saved) == text);
+    CHECK(workload::write_server_case(*saved) == in_current_case_format(text));
     CHECK(saved->bandwidth.disk == 1'000'000);
     CHECK(saved->bandwidth.link == 5'000'000);
-    saved->bandwidth = {};
-    CHECK(workload::write_server_case(*saved) == source_text("tests/compat/" + release + "/server.case"));
   }
 #endif
 

@@ -45,7 +45,7 @@ struct OneClient final : ClientTransport {
   /// Applies a write that another server has proposed.
   void set_elsewhere(std::string_view value) {
     std::string entry;
-    encode_command_request(std::vector<std::string_view>{"SET", "x", value}, 2, 0, entry);
+    encode_command_request(std::vector<std::string_view>{"SET", "x", value}, 0, entry);
     REQUIRE(store.machine().try_apply(++index, entry));
   }
   std::string replies() {

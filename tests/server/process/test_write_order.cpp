@@ -92,8 +92,7 @@ std::vector<uint64_t> read_journal(JournalNode& node) {
 
 /// Streams writes through a follower while the leader's thread is paused, and checks the resulting journal.
 /// The pause ends after `writes_in_pause` writes, or, if that is 0, once all writes have ended.
-void stream_past_paused_leader(const char* protocol, bool number_writes, uint32_t timeout_ms,
-                               uint64_t writes_in_pause) {
+void stream_past_paused_leader(const char* protocol, uint32_t timeout_ms, uint64_t writes_in_pause) {
   CAPTURE(std::string(protocol));
   const Scratch scratch;
   const std::vector<int> ports = free_ports(3);
@@ -105,7 +104,6 @@ void stream_past_paused_leader(const char* protocol, bool number_writes, uint32_
     options.data = scratch.file(std::to_string(id));
     options.election_ms = 100;
     options.patience_ms = timeout_ms;
-    options.number_writes = number_writes || id != 3;
     for (ServerId to = 1; to <= 3; ++to)
       options.servers.push_back({to, "127.0.0.1", static_cast<uint16_t>(ports[to - 1])});
     nodes.push_back(std::make_unique<JournalNode>(options));
@@ -114,7 +112,6 @@ void stream_past_paused_leader(const char* protocol, bool number_writes, uint32_
   ServerId leader = 0;
   REQUIRE(eventually([&] { return (leader = nodes[0]->status().leader) != 0; }));
   JournalNode& follower = *nodes[leader % 3];
-  REQUIRE(eventually([&] { return follower.status().all_upgraded == number_writes; }));
 
   constexpr uint64_t kWrites = 120, kPauseAt = 10;
   std::promise<void> resume;
@@ -134,16 +131,12 @@ void stream_past_paused_leader(const char* protocol, bool number_writes, uint32_
   if (writes_in_pause == 0) resume.set_value();
 
   read_journal(*nodes[leader - 1]);  // The old leader has passed on whatever it still held.
-  std::vector<uint64_t> journal = read_journal(follower);
-  // Without numbers, the order is only promised for writes whose outcome is known.
-  if (!number_writes)
-    std::erase_if(journal, [&](uint64_t entry) { return kinds[entry] == Ending::Kind::unknown; });
+  const std::vector<uint64_t> journal = read_journal(follower);
   CHECK(std::ranges::adjacent_find(journal, std::greater_equal<>()) == journal.end());
   for (uint64_t entry = 0; entry < kWrites; ++entry) {
     const bool applied = std::ranges::count(journal, entry) != 0;
     if (kinds[entry] != Ending::Kind::unknown) CHECK(applied == (kinds[entry] == Ending::Kind::done));
   }
-  if (!number_writes) return;
   CHECK(journal == before_resuming);  // No write takes effect after a later read.
   if (timeout_ms == kLongTimeoutMs) CHECK(journal.size() == kWrites);
 }
@@ -198,15 +191,11 @@ TEST_SUITE("write order") {
 
   TEST_CASE("all pipelined writes take effect in order while the leader pauses") {
     for (const char* protocol : {"raft-both", "raft", "omnipaxos", "multipaxos"})
-      stream_past_paused_leader(protocol, true, kLongTimeoutMs, 80);
+      stream_past_paused_leader(protocol, kLongTimeoutMs, 80);
   }
   TEST_CASE("a write that timed out does not take effect after later commands") {
     for (const char* protocol : {"raft-both", "omnipaxos", "multipaxos"})
-      stream_past_paused_leader(protocol, true, 60, 0);
-  }
-  TEST_CASE("the order also holds while a member cannot number writes") {
-    for (const char* protocol : {"raft-both", "omnipaxos", "multipaxos"})
-      stream_past_paused_leader(protocol, false, kLongTimeoutMs, 80);
+      stream_past_paused_leader(protocol, 60, 0);
   }
 
   TEST_CASE("a register runs the requests of one stream one after another") {

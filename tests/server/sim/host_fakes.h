@@ -38,7 +38,6 @@ struct FakeNetwork final : PeerNetwork {
   void send(ServerId, std::string_view) override {}
   void flush() override {}
   void send_apart(ServerId, RecordKind, std::string_view payload) override { records.emplace_back(payload); }
-  void send_gossip(ServerId, std::string_view) override {}
   void hang_up(ServerId from) override { hung_up |= server_bit(from); }
   void turn_away(ServerId from, std::string_view) override { turned_away |= server_bit(from); }
   void close() override {}

@@ -226,51 +226,6 @@ TEST_CASE("a server that has missed its removal exits, although another leader t
   CHECK(testbed.wait_for([&] { return testbed.id_on(0) == 0; }, 20 * kSecond));
 }
 
-TEST_CASE("a server that does not number its writes does not lock itself out by opening a session") {
-  Testbed testbed({.protocol = server_protocols().front(), .seed = 1});
-  testbed.cluster.found({{.number_writes = false}, {}, {}});
-  REQUIRE(serves_write_soon(testbed, 0));
-  bool refused = false;
-  testbed.connections.send(testbed.connections.open(0, false, FrontEnd::library), {"SESSION"},
-                           [&](const ServerReply& reply) { refused = reply.is_error("TRYAGAIN"); });
-  testbed.sleep(kSecond);
-  CHECK(refused);
-  CHECK(serves_write(testbed, 0));
-}
-
-TEST_CASE("a join that never finished does not keep an upgraded cluster from numbering its writes") {
-  Testbed testbed({.protocol = server_protocols().front(), .seed = 1});
-  Cluster& cluster = testbed.cluster;
-  cluster.found({{.number_writes = false}, {}});
-  REQUIRE(serves_write_soon(testbed, 1));
-  const MachineId joiner = cluster.add_machine();
-  cluster.start(joiner, {.join = cluster.address(1)});
-  while (testbed.id_on(joiner) == 0 && testbed.now() < 10 * kSecond) testbed.sleep(10);
-  REQUIRE(testbed.id_on(joiner) == 3);
-  cluster.crash(joiner);
-  testbed.sleep(kSecond);
-
-  Launch launch = cluster.launch(0);
-  launch.settings.number_writes = true;
-  cluster.crash(0);
-  cluster.start(0, launch);
-  REQUIRE(serves_write_soon(testbed, 0));
-  CHECK(status_at(testbed, 0).all_upgraded);
-}
-
-TEST_CASE("a new server that is cut off from the only member does not assume that it was upgraded") {
-  Testbed testbed({.protocol = server_protocols().front(), .seed = 1});
-  Cluster& cluster = testbed.cluster;
-  const MachineId older = cluster.found({{.number_writes = false}}), joiner = cluster.add_machine();
-  REQUIRE(serves_write_soon(testbed, older));
-  cluster.start(joiner, {.join = cluster.address(older)});
-  while (testbed.id_on(joiner) == 0 && testbed.now() < 10 * kSecond) testbed.sleep(10);
-  cluster.crash(older);
-  testbed.sleep(kSecond);
-  REQUIRE(status_at(testbed, joiner).id == 2);
-  CHECK_FALSE(status_at(testbed, joiner).all_upgraded);
-}
-
 // This is a limit that the manual states. A server that cannot write cannot remember where the others went.
 TEST_CASE("a server that moves last needs --peers if it could not store the others' moves") {
   Testbed testbed({.protocol = server_protocols().front(), .seed = 1});
@@ -326,31 +281,6 @@ ServerReply open_library_session(Testbed& testbed, MachineId machine) {
                            [outcome](const ServerReply& reply) { *outcome = reply; });
   testbed.sleep(5 * kSecond);
   return *outcome;
-}
-
-TEST_CASE("a server that has never met an older member does not lock it out by opening a session") {
-  for (const Protocol<Payload>* protocol : server_protocols()) {
-    if (!protocol->info().traits.has_log) continue;
-    for (const bool witness_restarts : {false, true}) {
-      CAPTURE(std::string(protocol->info().id));
-      CAPTURE(witness_restarts);
-      Testbed testbed({.protocol = protocol, .seed = 1});
-      Cluster& cluster = testbed.cluster;
-      constexpr MachineId kOlder = 0, kWitness = 1, kLate = 2;
-      cluster.found({{.number_writes = false}, {}, {}});
-      cluster.crash(kLate);
-      REQUIRE(serves_write_soon(testbed, kWitness));
-      cluster.crash(kOlder);
-      if (witness_restarts) cluster.crash(kWitness);
-      cluster.start(kWitness, cluster.launch(kWitness));
-      cluster.start(kLate, cluster.launch(kLate));
-      while (testbed.id_on(kLate) == 0) testbed.sleep(10);
-      CHECK(open_library_session(testbed, kLate).is_error("TRYAGAIN"));
-      CHECK(status_at(testbed, kLate).older_member);
-      cluster.start(kOlder, cluster.launch(kOlder));
-      CHECK(serves_write_soon(testbed, kOlder));
-    }
-  }
 }
 
 TEST_CASE("a founding member that has never started does not prevent sessions") {

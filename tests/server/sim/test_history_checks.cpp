@@ -160,18 +160,12 @@ TEST_CASE("history checks: connection order") {
   CHECK(script.verdict() == "connection-order");
 }
 
-TEST_CASE("history checks: other connections and unnumbered writes promise no order") {
+TEST_CASE("history checks: other connections promise no order") {
   Script other;
   other.then({append("1,", 4)});
   other.concurrently({append("2,", 2)});
   other.then({get(kList, "2,1,")});
   CHECK(other.verdict() == "holds");
-
-  Script unnumbered;
-  unnumbered.then({append("1,", 0)}, Outcome::unknown).numbered = false;
-  unnumbered.pipelined({append("2,", 2)});
-  unnumbered.then({get(kList, "2,1,")});
-  CHECK(unnumbered.verdict() == "holds");
 }
 
 TEST_CASE("history checks: a write takes effect once") {

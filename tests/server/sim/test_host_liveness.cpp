@@ -37,7 +37,6 @@ struct Handover {
   LeaderHandover::Status status{.leads = true, .leader = 1, .candidates = 0b110};
   LeaderHandover handover{
       1,
-      false,
       {[this](const NodeCore::Done& done) {
          if (commits) done({});
        },

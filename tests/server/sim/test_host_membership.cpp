@@ -25,7 +25,7 @@ struct Server {
     proposals.pop_front();
   }
   std::string admit(ServerId id, uint64_t directory, ServerSet removed = 0,
-                    uint32_t flags = PeerFormats::hello_flags(true)) {
+                    uint32_t flags = Hello::kRequiredFlags) {
     return admission.admit({.cluster = 7,
                             .protocol = "raft",
                             .id = id,
@@ -57,15 +57,13 @@ struct Server {
                                 proposals.emplace_back(std::move(entry), std::move(done));
                               },
                               [this](NodeCore::Done done) { lags ? void(read = std::move(done)) : done({}); },
-                              [] { return true; },
                               send_probe,
                               runtime,
                               outcomes.replies,
                               paths};
-  PeerFormats formats{{three_servers()}, options, network};
   PeerDialer dialer{roster, options, false, network};
   RegisterQuorums quorums;
-  PeerAdmission admission{roster, formats, quorums, dialer, network, true, log, paths};
+  PeerAdmission admission{roster, quorums, dialer, network, true, log, paths};
 };
 
 TEST_CASE("host: servers get their IDs in the order of the log, also when it is applied again") {
@@ -260,17 +258,30 @@ TEST_CASE("host: without TLS, a member that has joined beyond loopback is not di
   CHECK(server.network.dialed.size() == 3);
 }
 
-TEST_CASE("host: writes are numbered once every member has announced format 2, which is then required") {
+TEST_CASE("host: a server of an unsupported release is refused, and told what to do") {
+  // These are the flags of 0.0.2, which sent its count of starts, of 0.1.0, and of 0.2.0 and 0.3.0.
+  for (const uint32_t flags : {3U, 1U << 31 | 3U, 1U << 31 | 1U << 30}) {
+    CAPTURE(flags);
+    Server server;
+    CHECK(server.admit(2, 22, 0, flags) == std::string("server 2 ") + Hello::kTooOld);
+    CHECK(server.lines.size() == 1);
+    CHECK(server.roster.find(2)->folder == 0);
+    const Hello request{.protocol = "", .incarnation = flags, .folder = 44, .address = {}};
+    CHECK(plan_join(request, server_protocols().front()->info(), server.dialer)
+              .error()
+              .text.ends_with(Hello::kTooOld));
+  }
+}
+
+TEST_CASE("host: a hello keeps the flags that a server of 0.6.0 waits for") {
+  constexpr uint32_t kFlags = 1U << 31 | 1U << 30 | 1U << 27;
   Server server;
-  server.admit(2, 22);
-  CHECK_FALSE(server.formats.may_number_writes(0b111));
-  server.admit(3, 33, 0, PeerFormats::hello_flags(false));
-  CHECK_FALSE(server.formats.may_number_writes(0b011));
-  server.network.reachable = 0b011;
-  CHECK(server.formats.may_number_writes(0b011));
-  server.formats.require_format_2();
-  CHECK(server.network.hung_up == 0b100);
-  CHECK(server.admit(3, 33, 0, PeerFormats::hello_flags(false)).ends_with(PeerFormats::kTooOld));
+  CHECK(server.admit(2, 22, 0, kFlags) == "");
+  Hello own;
+  CHECK(own.incarnation == kFlags);  // A request to join is sent like this.
+  own.to = 2;
+  server.admission.update_hello(own, true);
+  CHECK((own.incarnation & kFlags) == kFlags);
 }
 
 }  // namespace test_host_membership

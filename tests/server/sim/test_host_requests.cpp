@@ -16,19 +16,18 @@ struct Writer {
   void add(const std::string& name, int64_t deadline_ms = 100) {
     writes.add(name, outcomes.of(name), deadline_ms);
   }
-  /// Returns the new proposals. A numbered one is shown as "entry sequence<predecessor".
-  std::string propose(const Epoch& leader, bool may_number) {
-    writes.propose(replica, leader, may_number);
+  /// Returns the new proposals, each as "entry sequence<predecessor".
+  std::string propose(const Epoch& leader) {
+    writes.propose(replica, leader);
     std::string text;
     for (; shown < replica.proposals.size(); ++shown) {
       const std::string& entry = replica.proposals[shown];
       text += text.empty() ? "" : ", ";
       WriteHeader header;
-      if (entry.front() == kNumberedEntry && decode_exactly(entry.substr(1, kWriteHeaderBytes), header))
-        text += entry.substr(1 + kWriteHeaderBytes) + " " + std::to_string(header.id.sequence) + "<" +
-                std::to_string(header.predecessor);
-      else
-        text += entry;
+      REQUIRE(entry.front() == kNumberedEntry);
+      REQUIRE(decode_exactly(entry.substr(1, kWriteHeaderBytes), header));
+      text += entry.substr(1 + kWriteHeaderBytes) + " " + std::to_string(header.id.sequence) + "<" +
+              std::to_string(header.predecessor);
     }
     return text;
   }
@@ -37,24 +36,23 @@ struct Writer {
   PathCounters paths;
   RecordingReplica replica;
   WriteSequencer writes;
-  AppliedReplies applied;
   size_t shown = 0;
 };
 
 TEST_CASE("host: a backlog that timed out admits no write until the log progresses") {
   Writer writer(10'000);
   writer.add(std::string(1'001, 'x'));
-  REQUIRE(writer.propose(kFirstLeader, true) != "");
+  REQUIRE(writer.propose(kFirstLeader) != "");
   writer.writes.expire(100, true);
   writer.add("a", 200);
   writer.add("b", 200);
-  CHECK(writer.propose(kFirstLeader, true) == "");
+  CHECK(writer.propose(kFirstLeader) == "");
   writer.writes.leader_reconnected();
-  CHECK(writer.propose(kFirstLeader, true) == "");
-  CHECK(writer.propose(kSecondLeader, true) == "");
+  CHECK(writer.propose(kFirstLeader) == "");
+  CHECK(writer.propose(kSecondLeader) == "");
   CHECK(writer.writes.waits_for_backlog());
   writer.writes.log_progressed();
-  CHECK(writer.propose(kSecondLeader, true) == "a 2<0, b 3<2");
+  CHECK(writer.propose(kSecondLeader) == "a 2<0, b 3<2");
   CHECK_FALSE(writer.writes.waits_for_backlog());
 }
 
@@ -62,37 +60,37 @@ TEST_CASE("host: numbered writes are proposed again, in order, after a leader ch
   Writer writer;
   for (const char* name : {"a", "b", "c"}) writer.add(name);
   CHECK(writer.writes.deadline_ms() == kImmediately);
-  CHECK(writer.propose({}, true) == "");
+  CHECK(writer.propose({}) == "");
   CHECK(writer.writes.deadline_ms() == 100);
-  CHECK(writer.propose(kFirstLeader, true) == "a 1<0, b 2<1, c 3<2");
+  CHECK(writer.propose(kFirstLeader) == "a 1<0, b 2<1, c 3<2");
   writer.writes.write_applied(1, "reply");
   CHECK(writer.outcomes.take() == "a done");
   CHECK(writer.outcomes.last == "reply");
   writer.add("d");
-  CHECK(writer.propose(kSecondLeader, true) == "b 2<0, c 3<2, d 4<3");
+  CHECK(writer.propose(kSecondLeader) == "b 2<0, c 3<2, d 4<3");
   CHECK_FALSE(writer.writes.hear({.number = 2, .fate = Fate::never}));  // It concerns the first copy of b.
-  CHECK(writer.propose(kSecondLeader, true) == "");
+  CHECK(writer.propose(kSecondLeader) == "");
   CHECK(writer.paths[HostPath::write_retried] == 2);
 }
 
 TEST_CASE("host: an unanswered write is retried only after the entries that may include it") {
   Writer writer;
   writer.add("a");
-  writer.propose(kFirstLeader, true);
+  writer.propose(kFirstLeader);
   CHECK(writer.writes.hear({.number = 1, .fate = Fate::unknown}));
   writer.writes.observe_log(3, 5);
-  CHECK(writer.propose(kFirstLeader, true) == "");
+  CHECK(writer.propose(kFirstLeader) == "");
   SUBCASE("they are applied without it") {
     writer.writes.observe_log(5, 8);
-    CHECK(writer.propose(kFirstLeader, true) == "a 1<0");
+    CHECK(writer.propose(kFirstLeader) == "a 1<0");
   }
-  SUBCASE("the leader changes") CHECK(writer.propose(kSecondLeader, true) == "a 1<0");
+  SUBCASE("the leader changes") CHECK(writer.propose(kSecondLeader) == "a 1<0");
   SUBCASE("it is among them") {
     writer.add("b");
-    CHECK(writer.propose(kFirstLeader, true) == "b 2<1");
+    CHECK(writer.propose(kFirstLeader) == "b 2<1");
     writer.writes.write_applied(1, "");
     writer.writes.observe_log(5, 8);
-    CHECK(writer.propose(kFirstLeader, true) == "");
+    CHECK(writer.propose(kFirstLeader) == "");
   }
 }
 
@@ -100,9 +98,9 @@ TEST_CASE("host: a write that times out is unknown only if a copy of it can stil
   Writer writer;
   writer.add("skipped");
   writer.add("lost");
-  writer.propose(kFirstLeader, true);
+  writer.propose(kFirstLeader);
   CHECK(writer.writes.hear({.number = 1, .fate = Fate::decided, .index = 9}));
-  writer.writes.settle(9, writer.applied);
+  writer.writes.settle(9);
   writer.writes.expire(99, false);
   CHECK(writer.outcomes.take() == "");
   writer.writes.expire(100, false);
@@ -111,28 +109,13 @@ TEST_CASE("host: a write that times out is unknown only if a copy of it can stil
   CHECK_FALSE(writer.writes.has_abandoned_write(2));
 }
 
-TEST_CASE("host: unnumbered writes wait for the outcome of those sent to the previous leader") {
-  Writer writer;
-  writer.add("a");
-  writer.add("b");
-  CHECK(writer.propose(kFirstLeader, false) == "a, b");
-  writer.add("c");
-  CHECK(writer.propose(kSecondLeader, false) == "");
-  writer.writes.hear({.number = 1, .fate = Fate::never});
-  writer.writes.hear({.number = 2, .fate = Fate::decided, .index = 4});
-  writer.applied.add(4, "reply");
-  writer.writes.settle(4, writer.applied);
-  CHECK(writer.propose(kSecondLeader, false) == "c");
-  CHECK(writer.outcomes.take() == "b done, a never");
-}
-
 TEST_CASE("host: flow control holds writes back, and a full disk refuses only those that were not proposed") {
   Writer writer(5);
   for (const char* name : {"aaa", "bbb", "ccc"}) writer.add(name);
-  CHECK(writer.propose(kFirstLeader, true) == "aaa 1<0");
+  CHECK(writer.propose(kFirstLeader) == "aaa 1<0");
   writer.writes.write_applied(1, "");
   CHECK(writer.writes.deadline_ms() == kImmediately);
-  CHECK(writer.propose(kFirstLeader, true) == "bbb 2<0");
+  CHECK(writer.propose(kFirstLeader) == "bbb 2<0");
   writer.writes.reject_unsent({Ending::Kind::full, "no space"});
   writer.writes.shut_down();
   CHECK(writer.outcomes.take() == "aaa done, ccc full, bbb unknown");
@@ -142,10 +125,10 @@ TEST_CASE("host: a write that an installed snapshot includes is not proposed aga
   Writer writer;
   writer.add("a");
   writer.add("b");
-  writer.propose(kFirstLeader, true);
+  writer.propose(kFirstLeader);
   writer.writes.snapshot_installed(1);
   CHECK(writer.outcomes.take() == "a unknown");
-  CHECK(writer.propose(kSecondLeader, true) == "b 2<0");
+  CHECK(writer.propose(kSecondLeader) == "b 2<0");
 }
 
 TEST_CASE("host: a read is retried if it is lost, and waits until its index has been applied") {
@@ -262,7 +245,7 @@ TEST_CASE("host: an entry is written at once, and the commit index alone only wh
 
 TEST_CASE("host: after a full disk the server stays paused until a checkpoint with the metadata is durable") {
   LoneServer server;
-  server.metadata.without_format_3 = 0b100;
+  server.metadata.restore.awaited = true;
   server.wal.metadata_changed();
   REQUIRE(server.is_due(server.now));
   server.begin();
@@ -273,7 +256,7 @@ TEST_CASE("host: after a full disk the server stays paused until a checkpoint wi
   REQUIRE(server.is_due(server.now + 1'000));
   CHECK(server.write() == WalWrite::Kind::rewrite);
   CHECK_FALSE(server.wal.paused());
-  CHECK(server.recovered.metadata.without_format_3 == 0b100);
+  CHECK(server.recovered.metadata.restore.awaited);
 }
 
 TEST_CASE("host: a WAL record that is cut short or comes too early is refused") {

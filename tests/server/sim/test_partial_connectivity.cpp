@@ -65,24 +65,20 @@ TEST_CASE("a server two relays from the leader is served, also after its relays 
   }
 }
 
-TEST_CASE("a removed server exits although it has no link to the leader, or runs beside older members") {
+TEST_CASE("a removed server exits although it has no link to the leader") {
   for (const Protocol<Payload>* protocol : server_protocols()) {
     if (!protocol->info().supports.relay) continue;
-    for (const bool is_upgraded : {true, false}) {
-      CAPTURE(is_upgraded);
-      RunningCluster test(protocol, 1, std::vector<ServerSettings>(3, {.number_writes = is_upgraded}));
-      test.write(0);
-      const MachineId joiner = test.start_joiner(0);
-      test.write(joiner);
-      REQUIRE(test.call(0, {{"LEAD", "1"}}, 5 * kSecond).type == ServerReply::Type::status);
-      for (MachineId other = 0; is_upgraded && other < 2; ++other) {
-        test.cluster.cut(other, joiner);
-        test.cluster.cut(joiner, other);
-      }
-      test.send(0, {"MEMBERS", "REMOVE", "4"});
-      CHECK(test.wait_for([&] { return test.id_on(joiner) == 0; }, 10 * kSecond));
-      CHECK(test.count("host: left_by_own_log") == (is_upgraded ? 0 : 1));
+    RunningCluster test(protocol, 1, {{}, {}, {}});
+    test.write(0);
+    const MachineId joiner = test.start_joiner(0);
+    test.write(joiner);
+    REQUIRE(test.call(0, {{"LEAD", "1"}}, 5 * kSecond).type == ServerReply::Type::status);
+    for (MachineId other = 0; other < 2; ++other) {
+      test.cluster.cut(other, joiner);
+      test.cluster.cut(joiner, other);
     }
+    test.send(0, {"MEMBERS", "REMOVE", "4"});
+    CHECK(test.wait_for([&] { return test.id_on(joiner) == 0; }, 10 * kSecond));
   }
 }
 

@@ -46,8 +46,8 @@ struct Incoming final : IncomingLink {
 
 /// One PeerLinks plays both ends: it connects as server 1 to server 2, and accepts that connection.
 struct Rig {
-  explicit Rig(uint32_t flags = Hello::kFormat2) {
-    const Hello own{.protocol = "raft", .id = 1, .incarnation = flags, .folder = 9, .address = {}};
+  Rig() {
+    const Hello own{.protocol = "raft", .id = 1, .folder = 9, .address = {}};
     links.connect(own, {{1, "127.0.0.1", 1}, {2, "127.0.0.1", 2}});
   }
 
@@ -84,7 +84,7 @@ struct Rig {
 
 TEST_CASE("peer links: a welcome or a refusal counts even if it arrives in pieces") {
   Rig welcomed;
-  welcomed.shake_hands();
+  CHECK(find_record(welcomed.shake_hands()->sent, 1).record.payload == "+");  // As 0.6.0 expects.
   CHECK(welcomed.links.accepted(2));
   CHECK(welcomed.links.hears(1));
   CHECK(welcomed.outgoing->delays.empty());
@@ -99,13 +99,13 @@ TEST_CASE("peer links: a welcome or a refusal counts even if it arrives in piece
 }
 
 TEST_CASE("peer links: a connection is replaced only if nothing on it is acknowledged") {
-  Rig rig(Hello::kFormat2 | Hello::kFormat3 | Hello::kSince04);
+  Rig rig;
   const auto incoming = rig.shake_hands();
   const auto check_for = [&](uint32_t checks, bool is_forwarded) {
     ServerSet replaced = 0;
     for (; checks > 0; --checks) {
       rig.now_ms += PeerNetwork::kSilenceCheckMs;
-      replaced |= rig.links.replace_silent(server_bit(2));
+      replaced |= rig.links.replace_silent();
       if (!is_forwarded) continue;
       incoming->sent.clear();
       rig.deliver(*incoming);
@@ -116,7 +116,6 @@ TEST_CASE("peer links: a connection is replaced only if nothing on it is acknowl
   CHECK(check_for(3 * OutgoingLink::kMaxSilentChecks, true) == 0);
   CHECK(rig.received == "");
   CHECK(check_for(OutgoingLink::kMaxSilentChecks, false) == 0);
-  CHECK(rig.links.replace_silent(0) == 0);
   CHECK(check_for(1, false) == server_bit(2));
   CHECK_FALSE(rig.links.connected(2));
   CHECK(rig.outgoing->delays.size() == 1);
@@ -127,13 +126,6 @@ TEST_CASE("peer links: a connection is replaced only if nothing on it is acknowl
   rig.outgoing->on_dialed();
   check_for(OutgoingLink::kMaxSilentChecks + 1, false);
   CHECK(rig.outgoing->delays.size() == 2);
-}
-
-TEST_CASE("peer links: a connection whose welcome promises no acknowledgements is never replaced") {
-  Rig rig;
-  const auto incoming = rig.shake_hands();
-  for (uint32_t checks = 0; checks < 2 * OutgoingLink::kMaxSilentChecks; ++checks)
-    CHECK(rig.links.replace_silent(server_bit(2)) == 0);
 }
 
 TEST_CASE("peer links: a connection can be refused after its welcome") {
@@ -152,20 +144,13 @@ TEST_CASE("peer links: a connection can be refused after its welcome") {
 }
 
 TEST_CASE("peer links: a server that is slow to repeat its refusal does not count as connected") {
-  Rig older;  // Releases before 0.1.0 send no welcome.
-  older.outgoing->on_connected();
-  older.now_ms += 500;
-  CHECK(older.links.accepted(2));
-
   Rig rig;
   rig.refusal = "go away";
   rig.shake_hands();
   rig.outgoing->on_connected();
-  rig.now_ms += 5'000;
+  rig.now_ms += 60'000;
   CHECK_FALSE(rig.links.accepted(2));
   CHECK(rig.links.problem(2) == "go away");
-  rig.now_ms += 5'000;  // It may be an older server that has changed its mind.
-  CHECK(rig.links.accepted(2));
 }
 
 TEST_CASE("peer links: the back-off doubles up to a limit, and starts again after a welcome") {

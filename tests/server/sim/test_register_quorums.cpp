@@ -22,7 +22,6 @@ Hello hello_from(ServerId id, const QuorumSizes& quorums) {
   Hello hello;
   hello.id = id;
   hello.to = 1;
-  hello.incarnation = PeerFormats::hello_flags(true);
   if (quorums.read != 0) hello.set_quorums(quorums.read, quorums.write);
   return hello;
 }

@@ -62,17 +62,18 @@ TEST_CASE("server cases: a saved case and a recorded one replay the seed's run")
 
 TEST_CASE("server cases: a bad file gets an error that says what is wrong") {
   CHECK(error_after("seed", "seed") == "no error");
-  CHECK(error_after("server_case = 1", "") ==
+  CHECK(error_after("server_case = 3", "") ==
         "this is not a case that fuzz --target server saved: it has no key server_case");
-  CHECK(error_after("server_case = 1", "server_case = 3") ==
-        "the case has format version 3, but this release reads only versions 1 to 2; upgrade Paxoscope");
+  CHECK(error_after("server_case = 3", "server_case = 4") ==
+        "the case has format version 4, but this release reads only versions 1 to 3; upgrade Paxoscope");
   CHECK(error_after("seed = \"7\"", "seed = 7") == "line 4: seed must be a whole number in quotes");
   CHECK(error_after("seed = \"7\"", "seed = \"-7\"") == "line 4: seed must be a whole number in quotes");
   CHECK(error_after("seed = \"7\"", "seed = \"7\"\nsead = 1") == "line 5: unknown key 'sead'");
   CHECK(error_after("seed = \"7\"", "seed = ").starts_with("line 4: "));
   CHECK(error_after("leases = false", "") == "line 1: the key leases is missing");
   CHECK(error_after("election_ms = 300", "election_ms = 0") ==
-        "line 9: election_ms must be an integer from 50 to 60000");
+        "line 11: election_ms must be an integer from 50 to 60000");
+  CHECK(error_after("reads =", "number_writes = true, reads =") == "line 11: unknown key 'number_writes'");
   CHECK(error_after("client = 0", "client = 8").ends_with("client must be an integer from 0 to 7"));
   CHECK(error_after("tasks = []", "tasks = [1]").ends_with("tasks must be an array of tables"));
   CHECK(
