@@ -32,14 +32,16 @@ bool BackupSender::start(std::shared_ptr<Parts> backup, NodeCore::Done done) {
   return true;
 }
 
-/// Returns part 0. The old cluster's write numbers, learners and sessions mean nothing here.
+/// Returns part 0, a bare HostPart. The old cluster's write numbers, learners and sessions mean nothing here.
 Result<std::string> BackupSender::read_header(Parts& backup) {
   HostPart header;
   AppliedWrites writes;
   if (!read_snapshot_header(backup.next(), header, writes)) return fail("it is not a snapshot");
   if (header.has_sessions && !SessionTable().restore(backup)) return fail(kIncompleteBackup);
   header.positions_from += restore_gap(header.positions_from + header.position, runtime_.random());
-  return write_snapshot_header({header.position, header.positions_from, header.wanted, header.servers}, {});
+  ByteWriter part;
+  part.value(header);
+  return part.take();
 }
 
 void BackupSender::advance(int64_t now_ms) {

@@ -15,10 +15,8 @@ std::string write_snapshot_header(const HostPart& host, const AppliedWrites& wri
   out.value(host);
   if (host.restored_from.number != 0)
     out(kRestoredSnapshotFormat, writes, host.learners, host.has_sessions, host.restored_from);
-  else if (host.learners != 0 || host.has_sessions)
+  else
     out(kExtendedSnapshotFormat, writes, host.learners, host.has_sessions);
-  else if (!writes.newest.empty())
-    out(kSnapshotFormat, writes);
   return out.take();
 }
 

@@ -1,6 +1,6 @@
 // What a server does, as JSON lines: a file to read, to search and to compare with those of the other servers.
 //
-//   {"trace":1,"protocol":"raft-both","server":3,"incarnation":2,"utc_us":1797490928021000}
+//   {"trace":4,"protocol":"raft-both","server":3,"incarnation":2,"utc_us":1797490928021000}
 //   {"s":3,"n":4967,"t":8395112,"k":"send","to":1,"m":"3.2.5512","name":"VoteAnswer","epoch":[7,1]}
 //
 // s: the server; n: counts its lines; t: µs since the machine was started; m: a message, by its sender, that one's start and a number.

@@ -37,7 +37,6 @@ struct StoreState {
   /// neither SETNX nor repeated SET options. Snapshots do not store this field.
   uint8_t entry_version = 2;
   WatchTable watches;
-  bool uses_watch = false;  ///< A WATCH has been applied, so servers before 0.2.0 cannot hold this state.
 };
 
 struct ClientCommand {

@@ -28,9 +28,12 @@ void fields(A& a, SessionRow& m) {
   a(m.id, m.session.number, m.session.answer, m.session.time_ms);
 }
 
+/// A part in this format is followed by a list of WatchedKey, which format 1 lacks.
+constexpr uint32_t kFormatWithWatches = 2;
+
 /// What a snapshot consists of. The sessions come first, in their order, which decides who ends.
 struct Part {
-  uint32_t format = 1;
+  uint32_t format = kFormatWithWatches;
   LogIndex position = 0;
   uint64_t time_ms = 0;
   std::vector<SessionRow> sessions;
@@ -41,15 +44,11 @@ void fields(A& a, Part& m) {
   a(m.format, m.position, m.time_ms, m.sessions, m.values);
 }
 
-/// A part in this format is followed by a list of WatchedKey. A store that has never applied a WATCH writes format 1, which
-/// older servers can read.
-constexpr uint32_t kFormatWithWatches = 2;
-
 /// Reads the state as it was when this began.
 class StateParts final : public Parts {
  public:
   StateParts(std::shared_ptr<StoreState> state, size_t part_bytes)
-      : state_(std::move(state)), part_bytes_(std::max<size_t>(part_bytes, 1)), position_(state_->position), time_ms_(state_->time_ms), uses_watch_(state_->uses_watch) {
+      : state_(std::move(state)), part_bytes_(std::max<size_t>(part_bytes, 1)), position_(state_->position), time_ms_(state_->time_ms) {
     state_->sessions.start_reading();
     state_->values.start_reading();
     state_->watches.rows().start_reading();
@@ -84,9 +83,8 @@ class StateParts final : public Parts {
     if (bytes == 0 && began_) return "";
     began_ = true;
     ByteWriter out;
-    if (uses_watch_) part.format = kFormatWithWatches;
     out.value(part);
-    if (uses_watch_) out.value(watches);
+    out.value(watches);
     return out.take();
   }
 
@@ -95,7 +93,6 @@ class StateParts final : public Parts {
   size_t part_bytes_;
   LogIndex position_;
   uint64_t time_ms_;
-  bool uses_watch_;
   bool began_ = false;  ///< an empty state has a part, too
 };
 
@@ -105,7 +102,6 @@ void end_old_sessions(StoreState& state) {
 }
 
 void apply_watch(StoreState& state, resp::Words keys, resp::Replies& out) {
-  state.uses_watch = true;
   for (const std::string_view key : keys) state.watches.watch(key, state.position);
   out.number(static_cast<int64_t>(state.position));
 }
@@ -156,9 +152,8 @@ Result<void> KeyValues::restore(Parts& parts) {
     Reader in(bytes);
     in.value(part);
     std::vector<WatchedKey> watches;
-    state->uses_watch = part.format == kFormatWithWatches;
-    if (state->uses_watch) in.value(watches);
-    if (!in.done() || (part.format != 1 && !state->uses_watch))
+    if (part.format == kFormatWithWatches) in.value(watches);
+    if (!in.done() || (part.format != 1 && part.format != kFormatWithWatches))
       return fail("the snapshot is not a key-value snapshot in a format that this version supports");
     state->position = part.position;
     state->time_ms = part.time_ms;

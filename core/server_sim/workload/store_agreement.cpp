@@ -15,7 +15,7 @@ namespace {
 uint64_t digest_of_store(const StoreState& store) {
   constexpr size_t kUniquePrefix = 16;
   Hasher hasher;
-  hasher.add(store.values.size(), store.sessions.size(), store.time_ms, store.uses_watch);
+  hasher.add(store.values.size(), store.sessions.size(), store.time_ms);
   for (Key key = 0; key < kKeys; ++key) {
     const std::string* value = store.values.find(key_name(key));
     const std::string_view text = value != nullptr ? std::string_view(*value) : std::string_view();

@@ -147,7 +147,6 @@ TEST_SUITE("release formats") {
     CHECK(session->number == 7);
     CHECK(session->answer == ":41\r\n");
     CHECK(session->time_ms == 2000);
-    CHECK(state.uses_watch);
     const auto is_unchanged = [&](const native::WatchedKey& key) {
       return state.watches.unchanged({&key, 1});
     };

@@ -47,19 +47,10 @@ TEST_SUITE("watch table") {
     Store copy;
     REQUIRE(copy.machine.restore(*parts));
     copy.position = original.position;
-    CHECK(copy.machine.state().uses_watch);
     CHECK_FALSE(copy.commits(written_before));
     CHECK(copy.commits(watched_again));
     CHECK(copy.commits(written_during));
     CHECK_FALSE(original.commits(written_during));
-  }
-
-  TEST_CASE("a store that has never seen WATCH writes snapshots that older servers can read") {
-    Store store;
-    store.set("a");
-    CHECK(store.machine.snapshot()->next().front() == 1);
-    store.watch("a");
-    CHECK(store.machine.snapshot()->next().front() == 2);
   }
 
   TEST_CASE("the least recently watched key is forgotten, which aborts its transaction") {

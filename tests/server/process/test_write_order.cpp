@@ -174,11 +174,15 @@ TEST_SUITE("write order") {
     CHECK_FALSE(writes.admit({{1, 1, 11}, 0}));
   }
 
-  TEST_CASE("a snapshot header keeps format 1 until a numbered write is applied") {
+  TEST_CASE("a snapshot header has format 3, which 0.6.0 reads, and format 1 still opens") {
     const HostPart host{9, 2, 7, {}};
     ByteWriter format_1;
     format_1.value(host);
-    CHECK(write_snapshot_header(host, {}) == format_1.bytes());
+    ByteWriter format_3;
+    const uint32_t format = 3;
+    const AppliedWrites no_writes;
+    format_3(host, format, no_writes, host.learners, host.has_sessions);
+    CHECK(write_snapshot_header(host, {}) == format_3.bytes());
     HostPart read;
     AppliedWrites writes;
     REQUIRE(read_snapshot_header(write_snapshot_header(host, {{{3, 4, 5}}}), read, writes));

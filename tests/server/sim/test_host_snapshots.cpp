@@ -81,7 +81,9 @@ std::string backup_part(uint64_t number, std::string_view bytes) {
 }
 
 std::string backup_header() {
-  return write_snapshot_header({10, kMinRestoreGap, 1, {}}, {});
+  ByteWriter bytes;
+  bytes.value(HostPart{10, kMinRestoreGap, 1, {}});
+  return bytes.take();
 }
 
 TEST_CASE("host: the log is compacted to a snapshot once enough of it has followed") {
