@@ -372,19 +372,15 @@ std::string event_line(const TraceLine& event, const TextPool& texts, uint64_t c
   return stamped_line({event.server, event.time_us, count, step}, event_members(event, texts));
 }
 
-std::string event_members(const TraceLine& event, const TextPool& texts, const EventExtension& extension) {
+std::string event_members(const TraceLine& event, const TextPool& texts) {
   MemberList out(texts);
-  if (!extension.kind.empty())
-    out.string("k", extension.kind);
-  else if (event.kind == LineKind::other)
+  if (event.kind == LineKind::other)
     out.text("k", event.name);
   else
     out.choice("k", kLineKindNames, event.kind);
   write_details(event, out);
   out.text_if_set("title", event.title);
-  std::string members = out.take();
-  members += extension.members;
-  return members;
+  return out.take();
 }
 
 std::string stamped_line(const LineStamp& stamp, std::string_view members) {
@@ -449,10 +445,6 @@ std::string ballot_json(const Epoch& epoch) {
   const bool is_plain = epoch.configuration == 1 && epoch.priority == 0;
   return concat("[", epoch.number, ",", epoch.owner,
                 is_plain ? "" : concat(",", epoch.configuration, ",", epoch.priority), "]");
-}
-
-std::string server_json(ServerId id, std::string_view address) {
-  return concat("{\"id\":", id, ",\"at\":", json_string_literal(address), "}");
 }
 
 }  // namespace paxoscope::traces

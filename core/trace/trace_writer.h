@@ -17,12 +17,6 @@ struct LineStamp {
   std::optional<uint64_t> step = {};  ///< `e`: consecutive lines with the same step are shown together.
 };
 
-/// What a program adds to an event through the text interface of native::Trace.
-struct EventExtension {
-  std::string_view kind = {};     ///< Replaces the name of the event's kind, unless it is empty.
-  std::string_view members = {};  ///< Further JSON members, each after a comma.
-};
-
 /// Returns a header with its line break. `more` holds further JSON members, each after a comma.
 std::string header_line(const TraceHeader& header, const TextPool& texts, std::string_view more = {});
 
@@ -32,10 +26,8 @@ std::string event_line(const TraceLine& event, const TextPool& texts, uint64_t c
 
 // The two halves of event_line(), between which an event travels from a server to a watcher.
 
-/// Returns the members that do not belong to the stamp. The first is "k", as watchers of release 0.1.0
-/// expect.
-std::string event_members(const TraceLine& event, const TextPool& texts,
-                          const EventExtension& extension = {});
+/// Returns the members that do not belong to the stamp. The first is "k".
+std::string event_members(const TraceLine& event, const TextPool& texts);
 std::string stamped_line(const LineStamp& stamp, std::string_view members);
 
 // These return a part of a DetailReport as a JSON object.
@@ -45,7 +37,5 @@ std::string detail_json(const ShadowLogView& shadow_log, const TextPool& texts);
 
 /// Returns `[number,owner]`, followed by the configuration and the priority unless they have their defaults.
 std::string ballot_json(const Epoch& epoch);
-/// Returns an element of a header's `servers` that has an address.
-std::string server_json(ServerId id, std::string_view address);
 
 }  // namespace paxoscope::traces

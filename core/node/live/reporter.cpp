@@ -2,7 +2,6 @@
 
 #include <fstream>
 
-#include "base/plain_line.h"
 #include "base/text.h"
 #include "node/live/reported_event.h"
 #include "node/platform/clock.h"
@@ -95,11 +94,6 @@ bool Reporter::is_current(const Epoch& epoch) const {
   return promised.is_term ? epoch.number == promised.number : epoch == promised;
 }
 
-void Reporter::stepped(const std::vector<Note>& notes) {
-  for (const Note& note : notes) trace_->note(note);
-  state_->report();
-}
-
 void Reporter::report_step(const Output<Payload>& output) {
   for (const Note& note : output.notes) trace_->note(note);
   state_->report_step(server_.protocol.info(), output.news);
@@ -126,16 +120,6 @@ std::string Reporter::report_request(const traces::ClientRequest& request) {
 
 void Reporter::report_response(const std::string& operation, const traces::ClientResponse& response) {
   trace_->report(traces::answer_event(operation, response, trace_->texts()));
-}
-
-std::string Reporter::asked(const std::string& members) {
-  std::string operation = R"(,"op":)" + json_string_literal(next_operation());
-  trace_->event("ask", operation + members);
-  return operation;
-}
-
-void Reporter::answered(const std::string& operation, const std::string& members) {
-  trace_->event("answer", operation + members);
 }
 
 void Reporter::flush() {

@@ -52,17 +52,12 @@ class Reporter {
   // The events. Each requires active().
   void received(const Envelope& message, uint64_t number);
   void sent(const Envelope& message, uint64_t number);
-  /// Reports the rules that fired in a round, and the resulting state.
-  void stepped(const std::vector<Note>& notes);
-  /// The same, with the outcomes of futures.
+  /// Reports the rules that fired in a round, the resulting state, and the outcomes of futures.
   void report_step(const Output<Payload>& output);
   void began_write(uint64_t write);
   void finished_write(uint64_t write);
   void applied(LogIndex index) { trace_->step(index); }
-  /// Reports a client's request and returns its id. `members` are further JSON members, each after a comma.
-  std::string asked(const std::string& members);
-  void answered(const std::string& operation, const std::string& members);
-  /// The typed forms of asked() and answered().
+  /// Reports a client's request and returns its id.
   std::string report_request(const traces::ClientRequest& request);
   void report_response(const std::string& operation, const traces::ClientResponse& response);
   /// Passes the events on. They must leave before the messages that they describe.

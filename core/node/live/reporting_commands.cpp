@@ -1,7 +1,7 @@
 #include "node/live/reporting_commands.h"
 
 #include "base/text.h"
-#include "node/live/json_text.h"
+#include "node/live/abbreviation.h"
 #include "node/store/register_requests.h"
 #include "trace/events.h"
 

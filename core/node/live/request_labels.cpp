@@ -2,7 +2,7 @@
 
 #include "base/ascii.h"
 #include "base/text.h"
-#include "node/live/json_text.h"
+#include "node/live/abbreviation.h"
 #include "node/store/command_entry.h"
 #include "replica/codec.h"
 

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "node/host/log_entries.h"
-#include "node/live/json_text.h"
+#include "node/live/abbreviation.h"
 #include "trace/description_diff.h"
 #include "trace/detail_diff.h"
 #include "trace/events.h"
@@ -68,10 +68,6 @@ bool StateReporter::EntryMark::operator==(const EntryMark& other) const {
   if (!payload || !other.payload) return !payload && !other.payload;
   return payload->bytes().data() == other.payload->bytes().data() && no_op == other.no_op &&
          accepted == other.accepted;
-}
-
-void StateReporter::report() {
-  report_changes({});
 }
 
 void StateReporter::report_step(const ProtocolInfo& protocol, const std::vector<News<Payload>>& news) {

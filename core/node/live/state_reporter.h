@@ -28,13 +28,12 @@ class StateReporter {
   /// The full state includes this many committed entries.
   static constexpr LogIndex kRecentEntries = 64;
 
-  /// The first report() has the full state.
+  /// The first report has the full state.
   StateReporter(const Replica<Payload>& replica, const EntryLabeller& labeller, Trace& trace);
   StateReporter(StateReporter&&) noexcept;
   ~StateReporter();
 
-  void report();
-  /// Also reports what version 3 of the format adds, if the protocol has any of it. `news` is the step's.
+  /// `news` is the step's.
   void report_step(const ProtocolInfo& protocol, const std::vector<News<Payload>>& news);
 
  private:

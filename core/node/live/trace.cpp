@@ -23,36 +23,12 @@ Trace::Trace(const Protocol<Payload>& protocol, ServerId own)
 Trace::Trace(Trace&&) noexcept = default;
 Trace::~Trace() { flush(); }
 
-Result<std::unique_ptr<Trace>> Trace::open(const std::string& path, const Protocol<Payload>& protocol, ServerId own, uint32_t incarnation,
-                                           const std::string& more) {
-  if (const auto moved = set_trace_aside(path); !moved) return fail("--trace: " + moved.error().text);
-  auto trace = std::make_unique<Trace>(protocol, own);
-  if (const auto begun = trace->append_header(path, {}, incarnation, more); !begun) return tl::unexpected<Error>(begun.error());
-  return trace;
-}
-
-Result<std::unique_ptr<Trace>> Trace::resume(const std::string& path, const Protocol<Payload>& protocol, ServerId own, uint32_t incarnation,
-                                             uint64_t directory, const std::string& more) {
-  auto trace = std::make_unique<Trace>(protocol, own);
-  if (const auto begun = trace->continue_file(path, {}, incarnation, directory, more); !begun) return tl::unexpected<Error>(begun.error());
-  return trace;
-}
-
 Result<void> Trace::begin_file(const std::string& path, traces::TraceHeader header, uint32_t incarnation, uint64_t directory) {
-  return continue_file(path, std::move(header), incarnation, directory, {});
-}
-
-Result<void> Trace::continue_file(const std::string& path, traces::TraceHeader header, uint32_t incarnation, uint64_t directory,
-                                  std::string_view more) {
   // Every start gets at least half of the limit for itself.
   const Result<uint64_t> kept = prepare_trace_file(path, directory, incarnation, kMostBytes / 2);
   if (!kept) return fail("--trace: " + kept.error().text);
   bytes_ = *kept;
   header.directory = texts_->intern(hex16(directory));
-  return append_header(path, std::move(header), incarnation, more);
-}
-
-Result<void> Trace::append_header(const std::string& path, traces::TraceHeader header, uint32_t incarnation, std::string_view more) {
   if (const Result<void> created = create_private_trace(path); !created) return fail("--trace: " + created.error().text);
   if (TracePipe::is_needed_for(path))
     pipe_ = std::make_unique<TracePipe>(path);
@@ -64,7 +40,7 @@ Result<void> Trace::append_header(const std::string& path, traces::TraceHeader h
   header.server = own_;
   header.incarnation = incarnation;
   header.utc_us = unix_time_us();
-  append(traces::header_line(header, *texts_, more));
+  append(traces::header_line(header, *texts_));
   return {};
 }
 
@@ -95,8 +71,8 @@ std::string Trace::gap_line(int64_t time_us) {
 
 int64_t Trace::time_us() const { return simulated_clock ? simulated_clock() : now_us(); }
 
-void Trace::line(const traces::TraceLine& event, const traces::EventExtension& extension, ServerId sender, uint64_t message) {
-  const ReportedEvent reported{++lines_, time_us(), sender, message, traces::event_members(event, *texts_, extension)};
+void Trace::line(const traces::TraceLine& event, ServerId sender, uint64_t message) {
+  const ReportedEvent reported{++lines_, time_us(), sender, message, traces::event_members(event, *texts_)};
   texts_->clear();
   if (listener) listener(reported);
   if (!pipe_ || bytes_ > kMostBytes) return;
@@ -104,9 +80,9 @@ void Trace::line(const traces::TraceLine& event, const traces::EventExtension& e
   if (bytes_ + text.size() > kMostBytes ? append(gap_line(reported.time_us)) : append(text)) bytes_ += text.size();
 }
 
-void Trace::report(const traces::TraceLine& event) { line(event, {}); }
+void Trace::report(const traces::TraceLine& event) { line(event); }
 
-void Trace::report(const traces::TraceLine& event, const Envelope& message, uint64_t number) { line(event, {}, message.from, number); }
+void Trace::report(const traces::TraceLine& event, const Envelope& message, uint64_t number) { line(event, message.from, number); }
 
 void Trace::report(traces::LineKind kind, uint64_t number) {
   traces::TraceLine event = traces::plain_event(kind);
@@ -114,23 +90,11 @@ void Trace::report(traces::LineKind kind, uint64_t number) {
   report(event);
 }
 
-void Trace::event(const char* kind, const std::string& more) { line({}, {kind, more}); }
-
 traces::TraceLine Trace::message_event(const Envelope& message, uint64_t number) {
   const MessageLabel label = protocol_.label(message);
   const std::string id = concat(message.from, ".", number >> 40, ".", number & ((uint64_t{1} << 40) - 1));
   const traces::MessageIdentity identity{id, message.from, message.to, type_of(label), label.epoch};
   return message.from == own_ ? traces::send_event(identity, *texts_) : traces::receive_event(identity, *texts_);
-}
-
-void Trace::message(const char* kind, const Envelope& message, uint64_t number, const std::string& more) {
-  line(message_event(message, number), {kind, more}, message.from, number);
-}
-
-void Trace::write(const char* kind, uint64_t write) {
-  traces::TraceLine event = traces::plain_event(traces::LineKind::write);
-  event.number = write;
-  line(event, {.kind = kind});
 }
 
 void Trace::note(const Note& note) {
@@ -156,15 +120,6 @@ void Trace::add_changes(const Facts& facts, traces::StateReport& state) {
 void Trace::report_state(const Facts& facts, traces::StateReport changes) {
   add_changes(facts, changes);
   if (const auto event = traces::state_event(std::move(changes))) report(*event);
-}
-
-void Trace::state(const Facts& facts, const std::string& more) {
-  traces::StateReport changes;
-  add_changes(facts, changes);
-  if (const auto changed = traces::state_event(std::move(changes)))
-    line(*changed, {.members = more});
-  else if (!more.empty())
-    line({}, {"state", more});
 }
 
 }  // namespace paxoscope::native

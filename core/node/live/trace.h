@@ -6,7 +6,6 @@
 // s: the server; n: counts its lines; t: µs since the machine was started; m: a message, by its sender, that one's start and a number.
 #pragma once
 
-#include <fstream>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -21,7 +20,6 @@
 namespace paxoscope::traces {
 enum class LineKind : uint8_t;
 class TextPool;
-struct EventExtension;
 struct StateReport;
 struct TraceHeader;
 struct TraceLine;
@@ -40,29 +38,14 @@ class Trace {
   Trace(Trace&&) noexcept;
   ~Trace();
 
-  // Some of these functions take kinds and JSON members as text. New code uses the typed interface below.
-
-  /// Begins a new file, and sets an earlier one aside. Here and below, `more` holds further JSON members, each after a comma.
-  static Result<std::unique_ptr<Trace>> open(const std::string& path, const Protocol<Payload>& protocol, ServerId own,
-                                                            uint32_t incarnation, const std::string& more = {});
-  /// Like open(), but continues the file of an earlier start with the same data directory: see prepare_trace_file().
-  static Result<std::unique_ptr<Trace>> resume(const std::string& path, const Protocol<Payload>& protocol, ServerId own,
-                                                              uint32_t incarnation, uint64_t directory, const std::string& more);
-
-  /// `number`: (the sender's start << 40) + which of its messages.
-  void message(const char* kind, const Envelope& message, uint64_t number, const std::string& more = {});
-  /// "write", "durable": up to this one.
-  void write(const char* kind, uint64_t write);
+  /// Continues or sets aside the file (prepare_trace_file()), and writes `header` with this server's ID. Call it before any event.
+  Result<void> begin_file(const std::string& path, traces::TraceHeader header, uint32_t incarnation, uint64_t directory);
   /// Which rule moved it.
   void note(const Note& note);
   /// Entries up to here were applied.
   void step(LogIndex applied);
-  /// Only what has changed since the last call.
-  void state(const Facts& facts, const std::string& more = {});
-  /// Makes the next state() report everything.
+  /// Makes the next report_state() report everything.
   void forget_state();
-  /// Reports an event of any kind.
-  void event(const char* kind, const std::string& more);
   /// Waits briefly for a file, and never for the reader of a pipe or a terminal. If either falls behind,
   /// lines are dropped until end_gap().
   void flush();
@@ -73,13 +56,9 @@ class Trace {
   /// After the last event, waits a limited time for the reader of a pipe or a terminal. Returns false if it misses the end.
   bool finish();
 
-  // The typed interface, which Paxoscope's own server uses. Its types are in trace/trace_line.h, and are not installed.
-
-  /// Continues or sets aside the file like resume(), and writes `header` with this server's ID. Call it before any event.
-  Result<void> begin_file(const std::string& path, traces::TraceHeader header, uint32_t incarnation, uint64_t directory);
   /// Holds the texts of the next event. Each report clears it.
   traces::TextPool& texts() { return *texts_; }
-  /// Returns the send or receive event of a message. `number` is as in message().
+  /// Returns the send or receive event of a message. `number`: (the sender's start << 40) + which of its messages.
   traces::TraceLine message_event(const Envelope& message, uint64_t number);
   void report(const traces::TraceLine& event);
   /// Reports an event that consists of its kind and a number: `write`, `durable` or `step`.
@@ -95,11 +74,8 @@ class Trace {
   int64_t time_us() const;
 
  private:
-  Result<void> continue_file(const std::string& path, traces::TraceHeader header, uint32_t incarnation, uint64_t directory,
-                             std::string_view more);
-  Result<void> append_header(const std::string& path, traces::TraceHeader header, uint32_t incarnation, std::string_view more);
   void add_changes(const Facts& facts, traces::StateReport& state);
-  void line(const traces::TraceLine& event, const traces::EventExtension& extension, ServerId sender = 0, uint64_t message = 0);
+  void line(const traces::TraceLine& event, ServerId sender = 0, uint64_t message = 0);
 
   /// Returns false if the line is dropped.
   bool append(const std::string& text);

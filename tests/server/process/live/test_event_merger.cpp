@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "node/live/json_text.h"
+#include "node/live/abbreviation.h"
 #include "node/watcher/clock_offset.h"
 #include "node/watcher/event_merger.h"
 
@@ -80,9 +80,7 @@ TEST_CASE("live: a message that was sent before the watcher came holds nothing u
 )");
 }
 
-TEST_CASE("live: any key or value becomes valid JSON, and different ones stay different") {
-  const std::string hostile("\"\\\n\x1b[2J\xff\xc3\0</script>", 19);
-  CHECK(nlohmann::json::parse(json_string(hostile)) == "\"\\  [2J?? </script>");
+TEST_CASE("live: long and unprintable values are shortened, and different ones stay different") {
   CHECK(fingerprinted("grüße") == "grüße");
   CHECK(abbreviated(std::string(24, 'v')) == std::string(12, 'v') + "…");
   CHECK(fingerprinted(std::string(99, 'v') + "a") != fingerprinted(std::string(99, 'v') + "b"));

@@ -148,39 +148,6 @@ TEST_CASE("trace writers: a server and the simulator give the same lines for the
   }
 }
 
-TEST_CASE("trace writers: a program can still pass kinds and members as text") {
-  const test::Scratch scratch;
-  const auto trace = Trace::open(scratch.file("trace"), *server_protocols().front(), 2, 5, R"(,"title":"T")");
-  REQUIRE(trace);
-  (*trace)->event("print", R"(,"text":"hello")");
-  (*trace)->write("durable", 4);
-  Facts facts{};
-  facts.length = 3;
-  (*trace)->state(facts, R"(,"role":"learner")");
-  (*trace)->state(facts, R"(,"snapshot":2)");
-  (*trace)->state(facts);
-  (*trace)->flush();
-  std::string text;
-  for (Json line : lines_in(scratch.file("trace"))) {
-    CHECK(line.erase("t") + line.erase("utc_us") == 1);
-    text += line.dump() + "\n";
-  }
-  CHECK(text == R"({"trace":4,"protocol":"raft-both","server":2,"incarnation":5,"title":"T"}
-{"s":2,"n":1,"k":"print","text":"hello"}
-{"s":2,"n":2,"k":"durable","write":4}
-{"s":2,"n":3,"k":"state","promised":null,"leads":null,"length":3,"role":"learner"}
-{"s":2,"n":4,"k":"state","snapshot":2}
-)");
-}
-
-TEST_CASE("trace writers: a program can still report a request as text") {
-  const test::Scratch scratch;
-  ReportingServer server(*server_protocols().front(), 1, scratch.file("trace"));
-  server.reporter().asked(R"(,"label":"L")");
-  server.reporter().flush();
-  CHECK(lines_in(scratch.file("trace")).back().at("label") == "L");
-}
-
 }  // namespace paxoscope::native::trace_writers_test
 
 #endif

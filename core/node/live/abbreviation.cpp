@@ -1,10 +1,8 @@
-#include "node/live/json_text.h"
+#include "node/live/abbreviation.h"
 
 #include "base/hash.h"
-#include "base/plain_line.h"
 #include "base/text.h"
 #include "base/utf8.h"
-#include "trace/trace_writer.h"
 
 namespace paxoscope::native {
 
@@ -31,29 +29,6 @@ bool is_shown_whole(std::string_view bytes) {
 }
 
 }  // namespace
-
-std::string json_string(std::string_view text) {
-  std::string printable;
-  while (!text.empty()) {
-    const size_t length = printable_length(text);
-    printable += length != 0                                       ? text.substr(0, length)
-                 : static_cast<unsigned char>(text.front()) < 0x80 ? " "
-                                                                   : "?";
-    text.remove_prefix(length != 0 ? length : 1);
-  }
-  return json_string_literal(printable);
-}
-
-std::string json_epoch(const Epoch& epoch) {
-  return traces::ballot_json(epoch ? epoch : Epoch{});
-}
-
-std::string json_servers(const std::vector<ServerAddress>& servers) {
-  std::string json;
-  for (const ServerAddress& server : servers)
-    json += concat(json.empty() ? "" : ",", traces::server_json(server.id, text_of(server)));
-  return "[" + json + "]";
-}
 
 std::string abbreviated(std::string_view bytes) {
   return is_shown_whole(bytes) ? std::string(bytes) : concat(printable_prefix(bytes, kShownPrefixBytes), "…");
