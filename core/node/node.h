@@ -16,7 +16,6 @@
 #include <span>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -85,14 +84,6 @@ struct Ending {
   Kind kind = Kind::done;
   std::string text;  ///< done: the machine's answer; otherwise the reason, for a person
   Cause cause = Cause::other;
-
-  // A structured binding has two names: `auto [kind, text] = ending`.
-  template <size_t I>
-  auto& get() & { return std::get<I>(std::tie(kind, text)); }
-  template <size_t I>
-  const auto& get() const& { return std::get<I>(std::tie(kind, text)); }
-  template <size_t I>
-  auto&& get() && { return std::move(get<I>()); }
 };
 
 /// Names one command of a client, so that it takes effect at most once however often it is proposed.
@@ -231,7 +222,7 @@ class NodeCore {
   virtual void force_promote_learner(ServerId id, Done done) { promote_learner(id, std::move(done)); }
   /// From any thread: runs `start` on the thread of run(). The future resolves when `start` calls its argument, when run() returns,
   /// or when the node is destroyed.
-  virtual std::future<Ending> submit(std::function<void(Done)> start) {
+  std::future<Ending> submit(std::function<void(Done)> start) {
     const auto promise = std::make_shared<std::promise<Ending>>();
     std::future<Ending> future = promise->get_future();
     submit_then(std::move(start), [promise](Ending ending) { promise->set_value(std::move(ending)); });
@@ -463,8 +454,3 @@ class Node {
 };
 
 }  // namespace paxoscope
-
-template <>
-struct std::tuple_size<paxoscope::Ending> : std::integral_constant<size_t, 2> {};
-template <size_t I>
-struct std::tuple_element<I, paxoscope::Ending> : std::tuple_element<I, std::tuple<paxoscope::Ending::Kind, std::string>> {};

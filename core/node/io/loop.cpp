@@ -30,9 +30,7 @@ Result<std::unique_ptr<NodeCore>, NodeFailure> NodeCore::open(Protocols protocol
 
 namespace native {
 
-static_assert(Loop::kTickMs == Host::kTickMs);
 static_assert(HostLimits{}.max_uncommitted_bytes + NodeCore::kMaxEntryBytes <= Peers::kMostQueuedBytes);
-static_assert(std::string_view(Loop::kRemoved) == PeerAdmission::kRemoved);
 
 namespace {
 
@@ -139,10 +137,10 @@ class Loop::Shell {
     return observer->reporter().open_file(options_.trace, options_.reports_clients && founds_cluster);
   }
 
-  Peers::Host peer_callbacks() {
-    Peers::Host to;
+  Peers::Callbacks peer_callbacks() {
+    Peers::Callbacks to;
     to.receive = [this](ServerId from, std::string_view bytes) { host->receive_message(from, bytes); };
-    to.hear_apart = [this](ServerId from, RecordKind kind, std::string_view payload) {
+    to.receive_apart = [this](ServerId from, RecordKind kind, std::string_view payload) {
       host->receive_apart(from, kind, payload);
     };
     to.gossip = [this](std::string_view message) { host->receive_gossip(message); };
@@ -167,7 +165,7 @@ class Loop::Shell {
   AsioRuntime runtime_{context, [this] { host->timer_expired(); }, [this] { observer->reporter().close(); }};
   std::optional<CertificateWatch> certificates_;
   boost::asio::steady_timer certificate_timer_{context};
-  std::optional<SocketNetwork> network_;
+  std::optional<Peers> network_;
   std::unique_ptr<Storage> storage_;
 };
 
@@ -223,10 +221,6 @@ void Loop::stop() {
 
 void Loop::post(std::function<void()> job) {
   boost::asio::post(shell_->context, std::move(job));
-}
-
-std::future<Ending> Loop::submit(std::function<void(Done)> start) {
-  return NodeCore::submit(std::move(start));
 }
 
 void Loop::submit_then(std::function<void(Done)> start, Done done) {

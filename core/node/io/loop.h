@@ -5,23 +5,16 @@
 #include <atomic>
 #include <cstdint>
 #include <functional>
-#include <future>
 #include <memory>
 #include <thread>
 
 #include "node/host/hosted_node.h"
-#include "node/host/identity.h"
-#include "node/host/log_entries.h"
-#include "node/host/snapshot_header.h"
 #include "node/node.h"
 
 namespace paxoscope::native {
 
 class Loop final : public HostedNode {
  public:
-  static constexpr int64_t kTickMs = 10;
-  static constexpr const char* kRemoved = "it was removed";
-
   Loop(const NodeOptions& options, Machine& machine, std::unique_ptr<Storage> storage);
   ~Loop() override;
 
@@ -36,7 +29,6 @@ class Loop final : public HostedNode {
   Result<void, NodeFailure> run() override;
   void stop() override;
   void post(std::function<void()> job) override;
-  std::future<Ending> submit(std::function<void(Done)> start) override;
   void submit_then(std::function<void(Done)> start, Done done) override;
   void serve_http_on_peer_port(const HttpHandler& handler) override;
   Reporter* reporter() override;

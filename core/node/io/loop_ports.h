@@ -8,9 +8,6 @@
 #include <boost/asio/steady_timer.hpp>
 #include <chrono>
 #include <functional>
-#include <string>
-#include <string_view>
-#include <vector>
 
 #include "node/files/records.h"
 #include "node/host/ports.h"
@@ -46,36 +43,6 @@ class AsioRuntime final : public HostRuntime {
   boost::asio::steady_timer timer_;
   std::function<void()> on_timer_;
   std::function<void()> on_stop_;
-};
-
-class SocketNetwork final : public PeerNetwork {
- public:
-  SocketNetwork(boost::asio::io_context& context, Peers::Host callbacks, Tls tls)
-      : peers_(context, std::move(callbacks), std::move(tls)) {}
-
-  Result<void> listen(const ServerAddress& own) { return peers_.listen(own); }
-  void serve_http(NodeCore::HttpHandler handler) { peers_.serve_http(std::move(handler)); }
-
-  void connect(const Hello& own, const std::vector<ServerAddress>& servers) override {
-    peers_.connect(own, servers);
-  }
-  void send(ServerId to, std::string_view message) override { peers_.send(to, message); }
-  void flush() override { peers_.flush(); }
-  void send_apart(ServerId to, RecordKind kind, std::string_view payload) override {
-    peers_.send_apart(to, kind, payload);
-  }
-  void hang_up(ServerId from) override { peers_.hang_up(from); }
-  void turn_away(ServerId from, std::string_view reason) override { peers_.turn_away(from, reason); }
-  ServerSet replace_silent() override { return peers_.replace_silent(); }
-  void close() override { peers_.close(); }
-  bool connected(ServerId to) const override { return peers_.connected(to); }
-  bool accepted(ServerId to) const override { return peers_.accepted(to); }
-  bool hears(ServerId from) const override { return peers_.hears(from); }
-  std::string problem(ServerId to) const override { return peers_.problem(to); }
-  PeerTraffic traffic(ServerId to) const override { return peers_.traffic(to); }
-
- private:
-  Peers peers_;
 };
 
 /// Passes a host's events to the reporter while it has a trace file or a watcher.

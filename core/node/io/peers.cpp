@@ -37,9 +37,11 @@ bool starts_like_http(std::string_view bytes) {
   return method >= 3 && method <= 7 && (bytes.substr(method).starts_with(" /") || bytes.substr(method).starts_with(" http"));
 }
 
-LinkContext link_context_of(const Peers::Host& host) {
-  return {host.receive, host.hear_apart, host.gossip, host.join, host.connected, host.refuse, host.refused, host.update_hello,
-          now_ms,       draw_seed,       Peers::kMostQueuedBytes, host.fragment};
+LinkContext link_context_of(LinkContext context) {
+  context.now_ms = now_ms;
+  context.draw_seed = draw_seed;
+  context.max_queued_bytes = Peers::kMostQueuedBytes;
+  return context;
 }
 
 }  // namespace
@@ -130,14 +132,14 @@ class Peers::Sender final : public OutgoingLink, public std::enable_shared_from_
 };
 
 struct Peers::Parts {
-  Parts(asio::io_context& io, Host own, Tls keys)
+  Parts(asio::io_context& io, Callbacks own, Tls keys)
       : context(io), host(std::move(own)), tls(std::move(keys)), acceptor(io),
         links(link_context_of(host), [this](const LinkContext& shared, const Hello& hello, const ServerAddress& to) {
           return std::make_shared<Sender>(context, tls, shared, hello, to);
         }) {}
 
   asio::io_context& context;
-  Host host;
+  Callbacks host;
   NodeCore::HttpHandler http;
   Tls tls;
   tcp::acceptor acceptor;
@@ -170,7 +172,7 @@ class Peers::Receiver final : public IncomingLink {
     patience_.cancel();
   }
   std::string check_certificate(const Hello& hello) override {
-    const Host& host = parts_.host;
+    const Callbacks& host = parts_.host;
     const Result<void> entitled = socket_.check_server(host.host_of ? host.host_of(hello) : hello.address.host);
     if (entitled) return {};
     if (host.rejected) host.rejected(hello.id, entitled.error().text);
@@ -222,7 +224,7 @@ class Peers::Receiver final : public IncomingLink {
   size_t end_ = 0;  ///< of what was read
 };
 
-Peers::Peers(asio::io_context& context, Host host, Tls tls)
+Peers::Peers(asio::io_context& context, Callbacks host, Tls tls)
     : parts_(std::make_shared<Parts>(context, std::move(host), std::move(tls))) {}
 Peers::~Peers() { close(); }
 

@@ -4,8 +4,9 @@
 #include <future>
 #include <thread>
 
+#include "node/host/snapshot_header.h"
 #include "node/host/write_order.h"
-#include "node/io/loop.h"
+#include "node/node.h"
 #include "protocols.h"
 #include "replica/register_request.h"
 #include "serve_processes.h"

@@ -59,8 +59,6 @@ void Channel::log_failed_handshake(boost::system::error_code error) {
     log->write("TLS handshake with " + remote_ + " failed: " + describe(error), now_ms());
 }
 
-Result<Tls> open_tls(const std::string& folder) { return open_tls(folder, nullptr); }
-
 Result<Tls> open_tls(const std::string& folder, std::function<void(const std::string&)> log) {
   const auto owner = std::make_shared<LoggingTlsContext>(std::move(log));
   const Tls tls(owner, &owner->context);

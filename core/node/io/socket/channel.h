@@ -21,9 +21,8 @@ namespace paxoscope::native {
 using Tls = std::shared_ptr<boost::asio::ssl::context>;
 
 /// ca.pem, cert.pem and key.pem in this folder: TLS 1.3, and both sides must have a certificate of that authority.
-Result<Tls> open_tls(const std::string& folder);
-/// The same, and channels that use the result report failed handshakes to `log`.
-Result<Tls> open_tls(const std::string& folder, std::function<void(const std::string&)> log);
+/// Channels that use the result report failed handshakes to `log`.
+Result<Tls> open_tls(const std::string& folder, std::function<void(const std::string&)> log = {});
 
 /// An asynchronous stream, as Boost.Asio has them.
 class Channel {
