@@ -5,6 +5,20 @@ if(EMSCRIPTEN)
   list(FILTER sources EXCLUDE REGEX "/core/(fuzzing|swarm|library)/")
 endif()
 
+# Only what reads JSON needs nlohmann-json. A library that is built without it has everything else, and still writes traces.
+paxoscope_select(json_parser "${sources}" base/json_parser.cpp)
+set(trace_decoder trace/line_decoder.cpp trace/unknown_names.cpp)
+set(trace_reader trace/etcd_events.cpp trace/event_list.cpp trace/misspelled_names.cpp trace/trace_merge.cpp trace/trace_reader.cpp)
+list(REMOVE_ITEM sources ${json_parser})
+if(NOT TARGET header_json)
+  paxoscope_select(json_readers "${sources}" ${trace_decoder} ${trace_reader})
+  list(REMOVE_ITEM sources ${json_readers})
+elseif(NOT EMSCRIPTEN)
+  # A server decodes a trace's lines, but must not link the file reader, which needs the simulator's protocols.
+  paxoscope_join(sources core_trace_decoder ${trace_decoder})
+  paxoscope_join(sources core_trace_reader ${trace_reader})
+endif()
+
 # The translation units. A protocol's view imports the protocol's namespace, so a unit has at most one such file, after all other
 # protocols. The tables of protocols are in no unit, because a program may bring its own.
 if(PAXOSCOPE_PUBLISHING)
@@ -12,9 +26,7 @@ if(PAXOSCOPE_PUBLISHING)
 elseif(EMSCRIPTEN)
   paxoscope_join(sources core_simulator base replica view kinds trace check explore history notation world pbft two_phase_commit paxos)
 else()
-  # A server writes and decodes a trace's lines, but must not link the file reader, which needs the simulator's protocols.
-  paxoscope_join(sources core_simulator check explore history notation swarm world
-                 trace/etcd_events.cpp trace/event_list.cpp trace/misspelled_names.cpp trace/trace_merge.cpp trace/trace_reader.cpp)
+  paxoscope_join(sources core_simulator check explore history notation swarm world)
   paxoscope_join(sources core_library_trace library/replica_trace.cpp)  # Only a program that traces links it.
   paxoscope_join(sources core_base base replica view kinds library trace)
   paxoscope_join(sources core_other_protocols pbft two_phase_commit paxos)
@@ -33,6 +45,16 @@ paxoscope_shrink_core(paxoscope_core)
 paxoscope_without_exceptions(paxoscope_core)
 paxoscope_precompile(paxoscope_core replica/protocol_kind.h replica/replica.h view/observation.h)
 target_link_libraries(paxoscope_core PUBLIC header_expected)
+if(TARGET header_json)
+  target_sources(paxoscope_core PRIVATE ${json_parser})
+  target_link_libraries(paxoscope_core PRIVATE $<BUILD_INTERFACE:header_json>)
+  if(NOT EMSCRIPTEN)
+    # The linker may give this file's copy of the library's inline functions to a program that catches their exceptions.
+    # -O3 inlines the lexer's work for each byte.
+    set_source_files_properties(${json_parser} PROPERTIES SKIP_PRECOMPILE_HEADERS ON
+                                COMPILE_OPTIONS "-fexceptions;$<$<BOOL:${PAXOSCOPE_TUNED}>:-O3>")
+  endif()
+endif()
 if(PROJECT_IS_TOP_LEVEL)  # A parent project gets the include tree instead; see cmake/Library.cmake.
   target_include_directories(paxoscope_core PUBLIC "$<BUILD_INTERFACE:${PAXOSCOPE_INCLUDE_ROOTS}>")
 endif()

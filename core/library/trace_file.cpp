@@ -8,9 +8,10 @@
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "node/platform/output_file.h"
 #include "node/platform/private_file.h"
-#include "trace/line_decoder.h"
+#include "trace/limits.h"
 
 namespace paxoscope::native {
 
@@ -32,11 +33,17 @@ std::string read_trace_block(std::ifstream& file, uint64_t offset, uint64_t size
   return block;
 }
 
+/// Only a header that this library has written can match, so a search for its two members is enough. A
+/// program that writes traces thus needs no JSON parser.
 bool is_header_of_earlier_start(std::string_view line, uint64_t directory, uint32_t incarnation) {
-  traces::TextPool texts;
-  const Result<traces::TraceHeader> header = traces::read_header(line, texts);
-  return header && texts.raw(header->directory) == hex16(directory) && header->incarnation < incarnation &&
-         incarnation - header->incarnation < traces::kMaxStartsPerFile;
+  constexpr std::string_view kIncarnationKey = R"(,"incarnation":)";
+  if (!line.starts_with(R"({"trace":)") || !line.ends_with('}') ||
+      line.find(trace_directory_member(directory)) == std::string_view::npos)
+    return false;
+  const size_t key = line.find(kIncarnationKey);
+  std::string_view rest = key == std::string_view::npos ? "0" : line.substr(key + kIncarnationKey.size());
+  const uint32_t earlier = parse_integer<uint32_t>(take_field(rest, ",}")).value_or(incarnation);
+  return earlier < incarnation && incarnation - earlier < traces::kMaxStartsPerFile;
 }
 
 /// Returns the size of the file's whole lines if it can be continued, and otherwise 0.

@@ -228,7 +228,7 @@ class EtcdConverter {
 
 }  // namespace
 
-Result<const JsonValue*> find_etcd_event(std::string_view line, JsonLineParser& parser) {
+Result<const JsonValue*> find_etcd_event(std::string_view line, JsonParser& parser) {
   constexpr int kMaxPrefixBraces = 8;
   const size_t event_key = line.find("\"event\"");
   if (line.find(kEtcdNodeKey, event_key) == std::string_view::npos) return nullptr;
@@ -236,17 +236,17 @@ Result<const JsonValue*> find_etcd_event(std::string_view line, JsonLineParser& 
   size_t start = first;
   for (int tries = 0; start < event_key && last != std::string_view::npos && tries <= kMaxPrefixBraces;
        ++tries) {
-    if (const auto json = parser.parse(line.substr(start, last + 1 - start)))
+    if (const auto json = parser.parse_line(line.substr(start, last + 1 - start)))
       return (**json)["event"]["nid"].given() ? *json : nullptr;
     start = line.find('{', start + 1);
   }
   // Skipping a damaged event could make the other events prove something that never happened.
-  if (first < event_key) return parser.parse(line.substr(first));
+  if (first < event_key) return parser.parse_line(line.substr(first));
   return nullptr;
 }
 
 bool has_etcd_event(std::string_view text) {
-  JsonLineParser parser;
+  JsonParser parser;
   for (size_t key = text.find(kEtcdNodeKey); key != std::string_view::npos;) {
     const size_t start = text.rfind('\n', key) + 1, end = text.find('\n', key);
     if (const auto event = find_etcd_event(text.substr(start, end - start), parser);

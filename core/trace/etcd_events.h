@@ -3,7 +3,7 @@
 
 #include <map>
 
-#include "trace/json_line.h"
+#include "base/json_parser.h"
 #include "trace/trace_line.h"
 #include "trace/unknown_names.h"
 
@@ -33,7 +33,7 @@ struct EtcdEvent {
 
 /// Finds the trace event in a line of etcd's log, after any prefix that a logger or container runtime adds.
 /// Returns null for the other messages in the log, and an error for a damaged event.
-Result<const JsonValue*> find_etcd_event(std::string_view line, JsonLineParser& parser);
+Result<const JsonValue*> find_etcd_event(std::string_view line, JsonParser& parser);
 /// Returns whether any line of `text` holds a trace event.
 bool has_etcd_event(std::string_view text);
 /// Decodes what find_etcd_event() has found. Its time is at least `earliest_us`.

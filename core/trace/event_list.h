@@ -4,7 +4,7 @@
 
 #include <map>
 
-#include "trace/json_line.h"
+#include "base/json_parser.h"
 #include "trace/trace_line.h"
 
 namespace paxoscope::traces {

@@ -11,10 +11,8 @@ namespace paxoscope::traces {
 /// The highest address of a server, twin or client (base/address.h). Version 1 has only servers.
 inline constexpr ServerId kMaxTraceAddress = 160;
 
-// One line.
+// One line. JsonLimits in base/json_parser.h bounds its nesting and the number of its values.
 inline constexpr size_t kMaxLineBytes = size_t{64} << 20U;  ///< A restart may report a whole log in one line.
-inline constexpr size_t kMaxJsonValues = 4'000'000;
-inline constexpr int kMaxJsonDepth = 32;
 /// The largest time that a trace may contain. Sums of a few hundred of them do not overflow.
 inline constexpr int64_t kMaxTraceTimeUs = int64_t{1} << 53U;
 inline constexpr uint64_t kMaxTraceIndex = 1'000'000'000'000;

@@ -14,10 +14,6 @@ size_t position_among(std::span<const std::string_view> names, std::string_view 
   return static_cast<size_t>(std::find(names.begin(), names.end(), name) - names.begin());
 }
 
-TextId intern_escaped(TextPool& texts, std::string_view text) {
-  return text.find('\\') == std::string_view::npos ? texts.intern(text) : texts.intern(unescape_json(text));
-}
-
 LineKind kind_named(std::string_view name) {
   return static_cast<LineKind>(position_among(kLineKindNames, name));
 }
@@ -29,8 +25,8 @@ std::string_view without_line_break(std::string_view line) {
 template <class Decoded>
 Result<Decoded> read_alone(std::string_view line, TextPool& texts,
                            Result<Decoded> (LineDecoder::*decode)(const JsonValue&)) {
-  JsonLineParser parser;
-  const auto json = parser.parse(without_line_break(line));
+  JsonParser parser;
+  const auto json = parser.parse_line(without_line_break(line));
   if (!json) return fail(json.error().text);
   UnknownNames unknown;
   LineDecoder decoder(texts, unknown);
@@ -74,7 +70,7 @@ TraceRules rules_of(const ProtocolInfo* protocol, std::string name, std::optiona
 }  // namespace
 
 TextId intern_json(TextPool& texts, const JsonValue& value) {
-  return value.given() ? intern_escaped(texts, value.text) : 0;
+  return value.given() ? texts.intern(value.text) : 0;
 }
 
 MessageFamily guess_family(std::string_view name) {
@@ -91,8 +87,8 @@ MessageFamily guess_family(std::string_view name) {
 }
 
 LineKind read_kind(std::string_view line) {
-  JsonLineParser parser;
-  const auto json = parser.parse(without_line_break(line));
+  JsonParser parser;
+  const auto json = parser.parse_line(without_line_break(line));
   return json ? kind_named((**json)["k"].text) : LineKind::other;
 }
 
@@ -300,7 +296,7 @@ std::unique_ptr<MessageReport> LineDecoder::decode_contents(const JsonValue& jso
   if (!keeps_display_texts_) return nullptr;
   for (const JsonValue& field : fields)
     if (fields.type == JsonType::object && message.fields.size() < kMaxMessageParts)
-      message.fields.emplace_back(intern_escaped(texts_, field.key), text(field));
+      message.fields.emplace_back(texts_.intern(field.key), text(field));
   for (const JsonValue& entry : entries)
     if (entries.type == JsonType::array && message.entries.size() < kMaxMessageParts)
       message.entries.push_back(decode_entry(entry));
@@ -390,7 +386,7 @@ std::unique_ptr<StateReport> LineDecoder::decode_state(const JsonValue& json) {
     state->registers.emplace_back(text(cell["key"]),
                                   cell["label"].given() ? decode_entry(cell) : ReportedEntry{});
   for (const JsonValue& field : list(json["fields"], JsonType::object))
-    state->fields.emplace_back(intern_escaped(texts_, field.key), display_text(field));
+    state->fields.emplace_back(texts_.intern(field.key), display_text(field));
   if (version_ >= kDetailedFormatVersion) state->details = decode_detail_report(json);
   return state;
 }

@@ -4,8 +4,8 @@
 #include <array>
 #include <span>
 
+#include "base/json_parser.h"
 #include "replica/protocol_info.h"
-#include "trace/json_line.h"
 #include "trace/trace_line.h"
 #include "trace/unknown_names.h"
 

@@ -2,8 +2,8 @@
 // the reader does with other unknown names, would give a verdict on a different run.
 #pragma once
 
+#include "base/json_parser.h"
 #include "base/result.h"
-#include "trace/json_line.h"
 #include "trace/trace_line.h"
 
 namespace paxoscope::traces {

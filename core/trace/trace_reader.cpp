@@ -32,8 +32,8 @@ TraceFormat format_of_first_line(std::string_view text) {
   text = text.substr(0, kSniffedTraceBytes);
   std::string_view line;
   while (!text.empty() && is_blank(line)) line = take_line(text);
-  JsonLineParser parser;
-  const auto parsed = parser.parse(line);
+  JsonParser parser;
+  const auto parsed = parser.parse_line(line);
   // A damaged header is still recognized, so that the error is about the trace.
   if (!parsed) return line.starts_with("{\"trace\"") ? TraceFormat::paxoscope : TraceFormat::unknown;
   const JsonValue& json = **parsed;
@@ -104,14 +104,17 @@ Result<void> TraceReader::for_each_object(std::string_view text, bool may_be_cut
     if (line.size() > kMaxLineBytes)
       return error(concat("the line is longer than the limit of ", kMaxLineBytes >> 20U, " MiB"));
     if (is_blank(line)) continue;
-    const auto json = etcd_log ? find_etcd_event(line, parser_) : parser_.parse(line);
+    const auto json = etcd_log ? find_etcd_event(line, parser_) : parser_.parse_line(line);
     if (!json && may_be_cut && has_events_ && text.empty() && !ends_line) {
       truncated_ = true;
       warnings_.insert(warnings_.begin(), concat(file_names_.back(), " is truncated at line ", file_line_,
                                                  ". The events before that point were read."));
       break;
     }
-    if (!json) return error(json.error().text);
+    if (!json) {
+      const auto decoded = decode_text(line);
+      return error(decoded ? json.error().text : decoded.error().text);
+    }
     if (*json == nullptr) {
       if (skipped++ == 0) first_skipped = file_line_;
       continue;

@@ -60,7 +60,7 @@ class TraceReader {
   [[nodiscard]] uint32_t file() const { return static_cast<uint32_t>(file_names_.size() - 1); }
 
   TextPool& texts_;
-  JsonLineParser parser_;
+  JsonParser parser_;
   UnknownNames unknown_;
   LineDecoder decoder_;
   std::vector<std::string> file_names_;

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "trace/json_line.h"
+#include "base/json_parser.h"
 
 namespace paxoscope::traces {
 

@@ -1,10 +1,10 @@
 #include "history/readers/diagnosis.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "base/sort_items.h"
 #include "base/text.h"
+#include "history/readers/event.h"
 #include "history/readers/history_reader.h"
 
 namespace paxoscope::histories {
@@ -111,7 +111,7 @@ std::optional<std::string> suggest_initial_value(const RecordedHistory& history,
   std::string value = history.records[result.failing_operation].value;
   if (observer.kind != HistoryKind::read) {
     if (observer.applied != Applied::yes) return std::nullopt;
-    value = nlohmann::json::parse(value, nullptr, /*allow_exceptions=*/false)[0].dump();
+    value = parse_json_value(value)[0].dump();
   }
   // The record shows a keyword as a string, so its bare text is the second spelling to try.
   std::vector<std::string> spellings = {value};
@@ -151,7 +151,7 @@ std::string failed_write_hint(const RecordedHistory& history, const Linearizabil
 
 std::string recorded_name(const std::string& json) {
   if (!json.starts_with('"')) return json;
-  const nlohmann::json value = nlohmann::json::parse(json, nullptr, /*allow_exceptions=*/false);
+  const Value value = parse_json_value(json);
   return value.is_string() ? value.get<std::string>() : json;
 }
 

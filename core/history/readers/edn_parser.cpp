@@ -34,10 +34,7 @@ Value value_of_token(std::string token) {
   const char* last = token.data() + token.size();
   const auto parsed = std::from_chars(token.data(), last, integer);
   if (parsed.ptr == last && parsed.ec == std::errc()) return integer;
-  Value number = Value::parse(token, nullptr, /*allow_exceptions=*/false);
-  // An integer beyond 64 bits stays text, because rounding it would make different values equal.
-  const bool exact = number.is_number_unsigned() || (number.is_number_float() && parsed.ptr != last);
-  if (exact) return number;
+  if (Value number = parse_json_value(token); number.is_number()) return number;
   return make_atom(token);
 }
 

@@ -77,6 +77,10 @@ inline std::string to_json_text(Value value) {
   return value.dump(-1, ' ', false, Value::error_handler_t::replace);
 }
 
+/// Returns the value of a JSON text, or a discarded value if it is none. An integer beyond 64 bits becomes an
+/// atom.
+Value parse_json_value(std::string_view text);
+
 inline bool is_pair(const Value& value) {
   return value.is_array() && value.size() == 2;
 }

@@ -44,7 +44,7 @@ bool stays_atom(std::string_view token, Format format) {
 }
 
 Value parse_initial(const std::string& text, Format format) {
-  Value json = Value::parse(text, nullptr, /*allow_exceptions=*/false);
+  Value json = parse_json_value(text);
   if (!json.is_discarded() && !json.is_number() && (is_json(format) || !json.is_structured())) return json;
   TextInput input(text);
   Result<Value> edn = EdnParser(input).parse();

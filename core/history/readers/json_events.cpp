@@ -1,65 +1,60 @@
-// Cuts JSON input into one object per event, so that the JSON library never holds more than one.
-#include <charconv>
+// Reads JSON input one object at a time, so that a file of any size is streamed.
+#include <cstdlib>
 
+#include "base/json_parser.h"
+#include "base/words.h"
 #include "history/readers/event.h"
 
 namespace paxoscope::histories {
 
 namespace {
 
-/// Precedes the digits of a big integer while they pass through the JSON library: the noncharacter U+FDD0.
-constexpr std::string_view kBigIntegerMark = "\xEF\xB7\x90";
+/// The size of an event bounds the number of its values.
+constexpr JsonLimits kEventLimits{.max_depth = kMaxNesting, .max_values = SIZE_MAX};
 
-void restore_big_integer(Value& value) {
-  if (value.is_string() && text_of(value).starts_with(kBigIntegerMark))
-    value = make_atom(text_of(value).substr(kBigIntegerMark.size()));
+/// An integer beyond 64 bits stays text, because rounding it would make different values equal.
+Value value_of_json_number(std::string_view text) {
+  if (const auto natural = parse_integer<uint64_t>(text)) return *natural;
+  if (const auto integer = parse_integer<int64_t>(text)) return *integer;
+  if (text.find_first_not_of("-0123456789") == std::string_view::npos) return make_atom(text);
+  return std::strtod(std::string(text).c_str(), nullptr);
 }
 
-/// Turns an integer at the end of `text` into a marked string if it does not fit into 64 bits.
-/// The JSON library would round it to a double, and different values would compare equal.
-void quote_big_integer(std::string& text) {
-  size_t start = text.find_last_not_of("0123456789") + 1;
-  if (text.size() - start < 19) return;
-  const bool negative = text[start - 1] == '-';
-  if (negative) --start;
-  if (std::string_view(".eE+").find(text[start - 1]) != std::string_view::npos) return;
-  int64_t signed_value = 0;
-  uint64_t unsigned_value = 0;
-  const char* first = text.data() + start;
-  const char* last = text.data() + text.size();
-  const auto parsed =
-      negative ? std::from_chars(first, last, signed_value) : std::from_chars(first, last, unsigned_value);
-  if (parsed.ec == std::errc()) return;
-  text.insert(start, concat("\"", kBigIntegerMark));
-  text += '"';
+Value value_of_json(const JsonValue& json) {
+  if (json.type == JsonType::boolean) return json.is_true();
+  if (json.type == JsonType::number) return value_of_json_number(json.text);
+  if (json.type == JsonType::string) return std::string(json.text);
+  if (!json.given()) return nullptr;
+  Value collection = json.type == JsonType::array ? Value::array() : Value::object();
+  for (const JsonValue& item : json) {
+    if (json.type == JsonType::array)
+      collection.push_back(value_of_json(item));
+    else
+      collection[std::string(item.key)] = value_of_json(item);
+  }
+  return collection;
 }
 
-/// Copies the object that starts at the next byte into `text`, without validating it.
-Result<void> copy_object(TextInput& input, std::string& text) {
-  text.clear();
-  uint32_t depth = 0;
-  bool in_string = false;
-  bool escaped = false;
-  do {
-    const int c = input.get();
-    if (c == TextInput::kEnd)
-      return fail("the JSON object that starts here is not closed; is the file truncated?");
-    if (text.size() >= kMaxEventBytes) return fail(event_too_large_message());
-    if (in_string) {
-      if (c == '\n') return fail("a string in the JSON object that starts here is not closed");
-      in_string = escaped || c != '"';
-      escaped = !escaped && c == '\\';
-    } else if (c == '"') {
-      in_string = true;
-    } else if (c == '{' || c == '[') {
-      if (++depth > kMaxNesting) return fail(nested_too_deeply_message());
-    } else if (c == '}' || c == ']' || c == ',' || is_blank(c)) {
-      quote_big_integer(text);
-      if (c == '}' || c == ']') --depth;
+/// Reads the object that starts at the next byte. It looks further ahead until the whole object is in view.
+Result<Value> read_json_object(TextInput& input, JsonParser& parser) {
+  constexpr size_t kFirstWindowBytes = 4096;
+  const uint32_t first_line = input.line();
+  for (size_t window = kFirstWindowBytes;; window = std::min<size_t>(window * 4, kMaxEventBytes)) {
+    std::string_view rest = input.lookahead(window);
+    const size_t available = rest.size();
+    const Result<const JsonValue*> object = parser.parse_prefix(rest);
+    if (!object && object.error().id == kJsonEndsEarly) {
+      if (available < window)
+        return fail("the JSON object that starts here is not closed; is the file truncated?");
+      if (window == kMaxEventBytes) return fail(event_too_large_message());
+      continue;
     }
-    text += static_cast<char>(c);
-  } while (depth > 0);
-  return {};
+    for (size_t consumed = rest.size(); consumed < available; ++consumed) input.get();
+    if (object) return Result<Value>(tl::in_place, value_of_json(**object));
+    return fail(concat("the JSON object that starts here is invalid",
+                       input.line() == first_line ? "" : concat(" on line ", input.line()), ": ",
+                       object.error().text));
+  }
 }
 
 int skip_json_separators(TextInput& input) {
@@ -74,20 +69,24 @@ std::string quote_rest_of_line(TextInput& input) {
 
 }  // namespace
 
+Value parse_json_value(std::string_view text) {
+  JsonParser parser(kEventLimits);
+  const Result<const JsonValue*> json = parser.parse_prefix(text);
+  if (!json || text.find_first_not_of(" \t\r\n") != std::string_view::npos) return Value::value_t::discarded;
+  return value_of_json(**json);
+}
+
 Result<void> read_json_events(TextInput& input, bool in_array, const EventSink& sink) {
   if (in_array && input.get() != '[') return fail_at(input.line(), "a JSON array must start with '['");
-  std::string text;
+  JsonParser parser(kEventLimits);
   while (skip_json_separators(input) != (in_array ? ']' : TextInput::kEnd)) {
     const uint32_t line = input.line();
     if (input.peek() == TextInput::kEnd)
       return fail_at(line, "the JSON array is not closed; is the file truncated?");
     if (input.peek() != '{') return fail_at(line, quote_rest_of_line(input) + " is not a JSON object");
-    if (const auto copied = copy_object(input, text); !copied) return fail_at(line, copied.error().text);
-    Value fields = Value::parse(text, nullptr, /*allow_exceptions=*/false);
-    if (!fields.is_object())
-      return fail_at(line, quote(text) + " is not a JSON object; check its syntax and that it is UTF-8");
-    if (text.find(kBigIntegerMark) != std::string::npos) change_scalars(fields, restore_big_integer);
-    if (auto taken = sink({std::move(fields), line}); !taken) return taken;
+    Result<Value> fields = read_json_object(input, parser);
+    if (!fields) return fail_at(line, fields.error().text);
+    if (auto taken = sink({std::move(*fields), line}); !taken) return taken;
   }
   input.get();
   if (skip_json_separators(input) == TextInput::kEnd) return {};

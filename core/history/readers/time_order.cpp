@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
+#include <cstdlib>
 #include <limits>
 #include <numeric>
 #include <tuple>
@@ -43,7 +44,9 @@ Value time_of_event(const Event& event) {
   // An EDN #inst is an atom whose text has the tag before the string.
   const std::string_view text = text_of(*time);
   if (const auto whole = parse_integer<int64_t>(text)) return *whole;
-  if (Value number = Value::parse(text, nullptr, false); number.is_number()) return number;
+  Value number = parse_json_value(text);
+  if (number.is_number()) return number;
+  if (number.is_binary()) return std::strtod(std::string(text).c_str(), nullptr);  // Beyond 64 bits.
   const size_t start = std::min(text.find_first_of("0123456789"), text.size());
   if (const auto nanoseconds = parse_timestamp(std::string(text.substr(start)))) return *nanoseconds;
   if (const auto of_day = parse_timestamp(concat("1970-01-01T", text))) return *of_day;

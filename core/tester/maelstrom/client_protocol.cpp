@@ -33,7 +33,7 @@ Json init_body(ServerId server, uint32_t servers) {
   return body;
 }
 
-Result<void> check_init_reply(const traces::JsonValue& body) {
+Result<void> check_init_reply(const JsonValue& body) {
   const std::string type = json_text(body["type"]);
   if (type == "error")
     return fail(concat("answered init with an error (code ", json_excerpt(body["code"]), ", text ",
@@ -57,7 +57,7 @@ Json request_body(const Operation& operation) {
   return body;
 }
 
-Result<Answer> read_answer(const Operation& operation, const traces::JsonValue& body) {
+Result<Answer> read_answer(const Operation& operation, const JsonValue& body) {
   const std::string type = json_text(body["type"]);
   if (type == "error") {
     const std::optional<int64_t> code = json_integer(body["code"]);
@@ -70,7 +70,7 @@ Result<Answer> read_answer(const Operation& operation, const traces::JsonValue& 
     return fail(concat("answered c", operation.client, "'s ", request, " with a message whose type is ",
                        json_excerpt(body["type"]), ". The type must be \"", request, R"(_ok" or "error")"));
   if (operation.kind != OperationKind::read) return Answer{.kind = Answer::Kind::ok};
-  const traces::JsonValue& value = body["value"];
+  const JsonValue& value = body["value"];
   if (!value.given()) return Answer{.kind = Answer::Kind::missing_key};
   const std::optional<int64_t> integer = json_integer(value);
   return Answer{.kind = Answer::Kind::ok, .value = integer, .text = integer ? "" : json_excerpt(value)};

@@ -3,10 +3,10 @@
 
 #include <cstdint>
 
+#include "base/json_parser.h"
 #include "base/result.h"
 #include "tester/json_writer.h"
 #include "tester/model/transcript.h"
-#include "trace/json_line.h"
 
 namespace paxoscope::testing {
 
@@ -15,10 +15,10 @@ inline constexpr uint32_t kInitClient = 0;
 
 Json init_body(ServerId server, uint32_t servers);
 /// An error says what is wrong with the reply, as a sentence without its subject.
-Result<void> check_init_reply(const traces::JsonValue& body);
+Result<void> check_init_reply(const JsonValue& body);
 
 Json request_body(const Operation& operation);
 /// An error is a sentence without its subject.
-Result<Answer> read_answer(const Operation& operation, const traces::JsonValue& body);
+Result<Answer> read_answer(const Operation& operation, const JsonValue& body);
 
 }  // namespace paxoscope::testing

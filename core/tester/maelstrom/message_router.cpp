@@ -20,13 +20,13 @@ MessageRouter::Reading broken_protocol(std::string text) {
 }
 
 /// Returns a text that is equal for equal IDs, or an empty one if `id` is no number or string.
-std::string id_key(const traces::JsonValue& id) {
+std::string id_key(const JsonValue& id) {
   if (const std::optional<int64_t> integer = json_integer(id)) return concat(*integer);
-  if (id.type == traces::JsonType::string) return concat("\"", traces::unescape_json(id.text));
-  return id.type == traces::JsonType::number ? std::string(id.text) : "";
+  if (id.type == JsonType::string) return concat("\"", id.text);
+  return id.type == JsonType::number ? std::string(id.text) : "";
 }
 
-std::string unknown_destination(const traces::JsonValue& dest, uint32_t servers) {
+std::string unknown_destination(const JsonValue& dest, uint32_t servers) {
   if (std::count(std::begin(kMaelstromServices), std::end(kMaelstromServices), json_text(dest)) != 0)
     return concat(
         "sent a message to ", json_text(dest),
@@ -43,7 +43,7 @@ MessageRouter::Reading MessageRouter::read_line(ServerId writer, std::string_vie
   line = without_byte_order_mark(line);
   line.remove_prefix(std::min(line.find_first_not_of(" \t\r"), line.size()));
   if (line.empty()) return {};
-  const Result<const traces::JsonValue*> parsed = parse_node_json(parser_, line);
+  const Result<const JsonValue*> parsed = parser_.parse_line(line);
   if (!parsed && line.starts_with('{') && line.find("dest") != std::string_view::npos)
     return broken_protocol(
         concat("wrote a message that cannot be read (", parsed.error().text,
@@ -51,8 +51,8 @@ MessageRouter::Reading MessageRouter::read_line(ServerId writer, std::string_vie
   if (!parsed || (!(**parsed)["dest"].present() && !(**parsed)["body"].present()))
     return {.abort = Abort{Abort::Kind::stray_output, line_excerpt(line, kMaxStrayTextBytes)}};
 
-  const traces::JsonValue &envelope = **parsed, &body = envelope["body"];
-  if (envelope["src"].type != traces::JsonType::string)
+  const JsonValue &envelope = **parsed, &body = envelope["body"];
+  if (envelope["src"].type != JsonType::string)
     return broken_protocol(concat("sent a message whose src is ", json_excerpt(envelope["src"]),
                                   ". A node learns its name from init, and must send nothing before that"));
   if (!body.given()) return broken_protocol("sent a message without a body");
@@ -76,9 +76,9 @@ MessageRouter::Reading MessageRouter::read_line(ServerId writer, std::string_vie
 }
 
 MessageRouter::Reading MessageRouter::read_client_reply(ServerId writer, uint32_t client,
-                                                        const traces::JsonValue& body, TimeUs now_us,
+                                                        const JsonValue& body, TimeUs now_us,
                                                         Transcript& transcript) const {
-  const traces::JsonValue& in_reply_to = body["in_reply_to"];
+  const JsonValue& in_reply_to = body["in_reply_to"];
   if (client == kInitClient) {
     const Result<void> valid = check_init_reply(body);
     return valid ? Reading{.is_init_reply = true} : broken_protocol(valid.error().text);
@@ -101,8 +101,7 @@ MessageRouter::Reading MessageRouter::read_client_reply(ServerId writer, uint32_
   return {.is_message = true};
 }
 
-MessageId MessageRouter::find_request(ServerId requester, ServerId replier,
-                                      const traces::JsonValue& in_reply_to) {
+MessageId MessageRouter::find_request(ServerId requester, ServerId replier, const JsonValue& in_reply_to) {
   const auto found = delivered_.find({requester, replier, id_key(in_reply_to)});
   if (found == delivered_.end()) return 0;
   found->second.answered = found->second.message != 0;

@@ -8,9 +8,9 @@
 #include <string_view>
 #include <tuple>
 
+#include "base/json_parser.h"
 #include "tester/json_writer.h"
 #include "tester/model/transcript.h"
-#include "trace/json_line.h"
 
 namespace paxoscope::testing {
 
@@ -55,13 +55,13 @@ class MessageRouter {
     bool answered = false;
   };
 
-  Reading read_client_reply(ServerId writer, uint32_t client, const traces::JsonValue& body, TimeUs now_us,
+  Reading read_client_reply(ServerId writer, uint32_t client, const JsonValue& body, TimeUs now_us,
                             Transcript& transcript) const;
-  MessageId find_request(ServerId requester, ServerId replier, const traces::JsonValue& in_reply_to);
+  MessageId find_request(ServerId requester, ServerId replier, const JsonValue& in_reply_to);
   Delivery from_client(uint32_t client, ServerId server, const Json& body);
 
   uint32_t servers_;
-  traces::JsonLineParser parser_;
+  JsonParser parser_;
   std::map<MessageId, SentLine> in_flight_;
   /// By sender, receiver and `msg_id`.
   std::map<std::tuple<ServerId, ServerId, std::string>, DeliveredRequest> delivered_;

@@ -7,7 +7,6 @@
 
 #include "base/text.h"
 #include "tester/process/print_collector.h"
-#include "trace/limits.h"
 
 namespace paxoscope::testing {
 namespace {
@@ -15,34 +14,10 @@ namespace {
 constexpr double kMaxExactDouble = 0x1p53;
 constexpr size_t kJsonExcerptBytes = 60;
 
-int json_nesting(std::string_view line) {
-  int depth = 0, deepest = 0;
-  bool in_string = false;
-  for (size_t i = 0; i < line.size(); ++i) {
-    if (line[i] == '\\')
-      ++i;
-    else if (line[i] == '"')
-      in_string = !in_string;
-    else if (!in_string && (line[i] == '{' || line[i] == '['))
-      deepest = std::max(deepest, ++depth);
-    else if (!in_string && (line[i] == '}' || line[i] == ']'))
-      --depth;
-  }
-  return deepest;
-}
-
 }  // namespace
 
-Result<const traces::JsonValue*> parse_node_json(traces::JsonLineParser& parser, std::string_view line) {
-  Result<const traces::JsonValue*> parsed = parser.parse(line);
-  if (parsed) return parsed;
-  if (json_nesting(line) > traces::kMaxJsonDepth)
-    return fail(concat("it is nested more than ", traces::kMaxJsonDepth, " levels deep"));
-  return fail(as_valid_utf8(parsed.error().text));
-}
-
-std::optional<int64_t> json_integer(const traces::JsonValue& value) {
-  if (value.type != traces::JsonType::number) return std::nullopt;
+std::optional<int64_t> json_integer(const JsonValue& value) {
+  if (value.type != JsonType::number) return std::nullopt;
   int64_t integer = 0;
   const char* end = value.text.data() + value.text.size();
   if (const auto result = std::from_chars(value.text.data(), end, integer); result.ptr == end)
@@ -52,21 +27,20 @@ std::optional<int64_t> json_integer(const traces::JsonValue& value) {
   return static_cast<int64_t>(number);
 }
 
-std::string json_text(const traces::JsonValue& value) {
-  return value.type == traces::JsonType::string ? as_valid_utf8(traces::unescape_json(value.text)) : "";
+std::string json_text(const JsonValue& value) {
+  return value.type == JsonType::string ? std::string(value.text) : "";
 }
 
-std::string json_excerpt(const traces::JsonValue& value) {
+std::string json_excerpt(const JsonValue& value) {
   if (!value.present()) return "missing";
-  if (value.type == traces::JsonType::array) return "[…]";
-  if (value.type == traces::JsonType::object) return "{…}";
+  if (value.type == JsonType::array) return "[…]";
+  if (value.type == JsonType::object) return "{…}";
   const std::string text = line_excerpt(value.text, kJsonExcerptBytes);
-  return value.type == traces::JsonType::string ? '"' + text + '"' : text;
+  return value.type == JsonType::string ? '"' + text + '"' : text;
 }
 
-Value json_to_value(const traces::JsonValue& json) {
+Value json_to_value(const JsonValue& json) {
   using Kind = Value::Kind;
-  using traces::JsonType;
   if (json.type == JsonType::boolean) return {.kind = Kind::boolean, .number = json.is_true() ? 1 : 0};
   if (json.type == JsonType::string) return {.kind = Kind::text, .text = json_text(json)};
   if (const std::optional<int64_t> integer = json_integer(json))
@@ -74,8 +48,7 @@ Value json_to_value(const traces::JsonValue& json) {
   if (json.type == JsonType::number) return {.kind = Kind::text, .text = std::string(json.text)};
   if (!json.given()) return {};
   Value value{.kind = json.type == JsonType::array ? Kind::list : Kind::record};
-  for (const traces::JsonValue& item : json)
-    value.items.emplace_back(json_to_value(item)).name = as_valid_utf8(traces::unescape_json(item.key));
+  for (const JsonValue& item : json) value.items.emplace_back(json_to_value(item)).name = item.key;
   return value;
 }
 

@@ -6,23 +6,19 @@
 #include <string>
 #include <string_view>
 
-#include "base/result.h"
+#include "base/json_parser.h"
 #include "base/types.h"
 #include "tester/model/value.h"
-#include "trace/json_line.h"
 
 namespace paxoscope::testing {
 
-/// Like JsonLineParser::parse(), but an error also explains nesting that is too deep.
-Result<const traces::JsonValue*> parse_node_json(traces::JsonLineParser& parser, std::string_view line);
-
 /// Returns a number whose value is an integer, however it is written: some libraries write 7 as 7.0.
-std::optional<int64_t> json_integer(const traces::JsonValue& value);
-/// Returns a string's text as valid UTF-8, or an empty string for another type.
-std::string json_text(const traces::JsonValue& value);
+std::optional<int64_t> json_integer(const JsonValue& value);
+/// Returns a string's text, or an empty string for another type.
+std::string json_text(const JsonValue& value);
 /// Returns the beginning of a value, for a sentence.
-std::string json_excerpt(const traces::JsonValue& value);
-Value json_to_value(const traces::JsonValue& json);
+std::string json_excerpt(const JsonValue& value);
+Value json_to_value(const JsonValue& json);
 
 /// Returns the first line of `text` as valid UTF-8, shortened to about `max_bytes`.
 std::string line_excerpt(std::string_view text, size_t max_bytes);

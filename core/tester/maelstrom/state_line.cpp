@@ -12,7 +12,7 @@ constexpr std::string_view kStateMarker = "paxoscope-state";
 
 // Each of these returns the values that the field may have if it has another one, and otherwise null.
 
-const char* read_state_number(const traces::JsonValue& field, std::optional<int64_t>& member) {
+const char* read_state_number(const JsonValue& field, std::optional<int64_t>& member) {
   const std::optional<int64_t> number = json_integer(field);
   // A log whose first index is 0 needs -1 to say that nothing is committed.
   if (!number || *number < -1 || *number > static_cast<int64_t>(traces::kMaxTraceIndex))
@@ -21,7 +21,7 @@ const char* read_state_number(const traces::JsonValue& field, std::optional<int6
   return nullptr;
 }
 
-const char* read_state_role(const traces::JsonValue& field, ServerState& state) {
+const char* read_state_role(const JsonValue& field, ServerState& state) {
   const std::string text = json_text(field);
   const std::string role = fold_name(text.substr(text.rfind('.') + 1));  // Python writes Role.LEADER.
   if (role != "leader" && role != "candidate" && role != "follower")
@@ -31,17 +31,17 @@ const char* read_state_role(const traces::JsonValue& field, ServerState& state) 
   return nullptr;
 }
 
-const char* read_state_vote(const traces::JsonValue& field, uint32_t servers, ServerState& state) {
+const char* read_state_vote(const JsonValue& field, uint32_t servers, ServerState& state) {
   const ServerId server = server_named(json_text(field), servers);
-  const bool nobody = !field.given() || (field.type == traces::JsonType::string && field.text.empty());
+  const bool nobody = !field.given() || (field.type == JsonType::string && field.text.empty());
   if (server == 0 && !nobody) return R"(a server's name, such as "n0", or null)";
   state.voted_for = server;
   return nullptr;
 }
 
-const char* read_state_log(const traces::JsonValue& field, FieldNames& names, ServerState& state) {
+const char* read_state_log(const JsonValue& field, FieldNames& names, ServerState& state) {
   // Go writes an empty slice as null.
-  if (field.given() && field.type != traces::JsonType::array) return "a list of entries";
+  if (field.given() && field.type != JsonType::array) return "a list of entries";
   state.log = read_node_entries(json_to_value(field), names);
   return nullptr;
 }
@@ -57,17 +57,17 @@ std::optional<std::string_view> state_line_json(std::string_view line) {
 }
 
 std::string StateLineReader::update(std::string_view json, ServerState& state) {
-  const Result<const traces::JsonValue*> fields = parse_node_json(parser_, json);
+  const Result<const JsonValue*> fields = parser_.parse_line(json);
   if (!fields) return fields.error().text;
   std::string first_problem;
-  for (const traces::JsonValue& field : **fields)
+  for (const JsonValue& field : **fields)
     if (std::string problem = read_field(field, state); first_problem.empty())
       first_problem = std::move(problem);
   return first_problem;
 }
 
-std::string StateLineReader::read_field(const traces::JsonValue& field, ServerState& state) {
-  const std::string name = fold_name(traces::unescape_json(field.key));
+std::string StateLineReader::read_field(const JsonValue& field, ServerState& state) {
+  const std::string name = fold_name(field.key);
   const std::string shown = line_excerpt(field.key, 40);
   const char* expected = nullptr;
   if (name == "term")

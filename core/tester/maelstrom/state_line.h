@@ -8,9 +8,9 @@
 #include <string>
 #include <string_view>
 
+#include "base/json_parser.h"
 #include "tester/model/field_names.h"
 #include "tester/model/transcript.h"
-#include "trace/json_line.h"
 
 namespace paxoscope::testing {
 
@@ -26,10 +26,10 @@ class StateLineReader {
   std::string update(std::string_view json, ServerState& state);
 
  private:
-  std::string read_field(const traces::JsonValue& field, ServerState& state);
+  std::string read_field(const JsonValue& field, ServerState& state);
 
   uint32_t servers_;
-  traces::JsonLineParser parser_;
+  JsonParser parser_;
   FieldNames entry_names_;
 };
 

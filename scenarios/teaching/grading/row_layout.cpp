@@ -66,7 +66,7 @@ bool has_text_in(const TextRow& row, size_t column) {
 }
 
 /// A string, number, array or object in JSON, with its key if it has one.
-struct JsonValue {
+struct JsonSpan {
   size_t begin = 0;
   size_t end = 0;
   size_t bracket = std::string_view::npos;  ///< Opens the array or object.
@@ -78,7 +78,7 @@ class LayoutFinder {
 
   [[nodiscard]] RowLayout find(bool is_table) const {
     RowLayout layout;
-    const std::vector<JsonValue> json = is_table ? std::vector<JsonValue>() : json_documents();
+    const std::vector<JsonSpan> json = is_table ? std::vector<JsonSpan>() : json_documents();
     layout.is_json = !json.empty();
     TextRows rows;
     if (layout.is_json) {
@@ -307,15 +307,15 @@ class LayoutFinder {
 
   /// Returns the top-level arrays and objects, or nothing unless the first code is in one. Lines above them,
   /// such as a comment, are skipped.
-  [[nodiscard]] std::vector<JsonValue> json_documents() const {
+  [[nodiscard]] std::vector<JsonSpan> json_documents() const {
     const size_t code = codes_.empty() ? 0 : codes_.front().begin;
     for (size_t at = 0; at < code; at = text_.find('\n', at)) {
       at = skip(kRowWhitespace, at);
       if (text_[at] != '[' && text_[at] != '{') continue;
       if (text_.substr(skip(kRowWhitespace, at + 1), 1).find_first_of("\"[{") != 0) continue;
-      std::vector<JsonValue> values = json_values(at, text_.size(), true);
-      std::erase_if(values, [](const JsonValue& value) { return value.bracket != value.begin; });
-      for (const JsonValue& value : values)
+      std::vector<JsonSpan> values = json_values(at, text_.size(), true);
+      std::erase_if(values, [](const JsonSpan& value) { return value.bracket != value.begin; });
+      for (const JsonSpan& value : values)
         if (value.begin < code && code < value.end) return values;
       break;
     }
@@ -324,9 +324,9 @@ class LayoutFinder {
 
   /// Splits a range into values. It accepts damaged JSON: a string ends with its line, and in JSON Lines, so
   /// does an object.
-  [[nodiscard]] std::vector<JsonValue> json_values(size_t begin, size_t end, bool top_level) const {
-    std::vector<JsonValue> values;
-    JsonValue value{begin};
+  [[nodiscard]] std::vector<JsonSpan> json_values(size_t begin, size_t end, bool top_level) const {
+    std::vector<JsonSpan> values;
+    JsonSpan value{begin};
     size_t depth = 0;
     bool in_string = false;
     const auto finish = [&](size_t at) {
@@ -359,26 +359,26 @@ class LayoutFinder {
   }
 
   /// Descends to the collection of students: an array, or an object with codes under several keys.
-  void add_json_rows(const std::vector<JsonValue>& values, bool are_students, int depth,
+  void add_json_rows(const std::vector<JsonSpan>& values, bool are_students, int depth,
                      TextRows& rows) const {
     const size_t first_row = rows.size();
-    for (const JsonValue& value : values) {
+    for (const JsonSpan& value : values) {
       const size_t codes = codes_between(codes_, value.begin, value.end).size();
       const bool nests = value.bracket != std::string_view::npos && depth < kMaxJsonDepth;
       const bool is_array = nests && text_[value.bracket] == '[';
       const auto children =
-          nests ? json_values(value.bracket + 1, value.end, false) : std::vector<JsonValue>();
+          nests ? json_values(value.bracket + 1, value.end, false) : std::vector<JsonSpan>();
       const bool holds_rows = is_array && !children.empty() && children[0].bracket != std::string_view::npos;
       if (nests && codes > 0 && (!are_students || holds_rows || codes > kMaxCodesPerJsonRow)) {
         size_t with_code = 0;
-        for (const JsonValue& child : children)
+        for (const JsonSpan& child : children)
           with_code += codes_between(codes_, child.begin, child.end).empty() ? 0 : 1;
         add_json_rows(children, is_array ? children.size() > 1 : !are_students && with_code > 1, depth + 1,
                       rows);
       } else if (are_students) {
         rows.push_back({value.begin, value.end, RowRole::student});
         if (!is_array) continue;
-        for (const JsonValue& child : children) rows.back().cells.push_back(part(child.begin, child.end));
+        for (const JsonSpan& child : children) rows.back().cells.push_back(part(child.begin, child.end));
       }
     }
     if (are_students) mark_headings(std::span(rows).subspan(first_row));

@@ -192,6 +192,8 @@ TEST_SUITE("check-history") {
         {write_op(replace_all(std::string(100'000, '!'), "!", "#_")), "nested more than 200 levels"},
         {json_op("write", std::string(100'000, '[')), "nested more than 200 levels"},
         {"[" + json_op("write", "1"), ":3: the JSON array is not closed"},
+        {json_op("write", "1") + "{\"a\":\n\"" + std::string(9'000, 'x') + "\",\n}",
+         ":3: the JSON object that starts here is invalid on line 5: unexpected '}'"},
         {"- 0 :invoke :read nil\nRun complete, writing\n- 0 :invoke :read nil\n", ":3: a second test run"},
         {"0 :invoke :read nil\n0? :ok :read 3\n", ":2: expected a process number before :ok"},
         {"// title\n" + json_op("write", "1"), "the file starts with '// title'"},

@@ -141,7 +141,8 @@ TEST_SUITE("trace reader") {
           details);
     CHECK(
         error_of(jsonl({"{'s':1,'k':'start'}"})).starts_with("a.jsonl:1: a trace must begin with a header"));
-    CHECK(error_of(header + jsonl({"{'s':1,'k':'start',}"})) == "a.jsonl:2: invalid JSON at column 20: '}'");
+    CHECK(error_of(header + jsonl({"{'s':1,'k':'start',}"})) ==
+          "a.jsonl:2: invalid JSON at column 20: unexpected '}'; expected string literal");
     CHECK(error_of(header + jsonl({"{'s':65,'k':'start'}"})) ==
           "a.jsonl:2: 's' must be a server id from 1 to 64, not '65'");
     CHECK(error_of(header + jsonl({"{'s':1,'k':'state','role':'boss'}"}))
@@ -150,7 +151,7 @@ TEST_SUITE("trace reader") {
               .starts_with("a.jsonl:2: 'length' must be a whole number"));
     CHECK(error_of(header + jsonl({"{'s':1,'k':'start','t':1e300}"})).starts_with("a.jsonl:2: 't' must be"));
     CHECK(error_of(header + "{\"x\":" + std::string(100'000, '[') + "\n")
-              .starts_with("a.jsonl:2: values may be nested at most 32 levels deep"));
+              .starts_with("a.jsonl:2: values are nested more than 32 levels deep"));
     CHECK(error_of(header + std::string((size_t{64} << 20U) + 1, 'x')) ==
           "a.jsonl:2: the line is longer than the limit of 64 MiB");
     std::string many = header;
@@ -166,10 +167,11 @@ TEST_SUITE("trace reader") {
     CHECK(recording->end_us() == 500);
   }
 
-  TEST_CASE("a trace may hold any bytes and end inside a character, but UTF-16 is refused") {
-    const std::string trace =
-        "{\"trace\":1,\"protocol\":\"\xff\"}\n{\"s\":1,\"k\":\"start\"}\n{\"s\":1,\"k\":\"\xe2\x82";
+  TEST_CASE("a trace may end inside a character, but must otherwise be UTF-8") {
+    const std::string trace = "{\"trace\":1}\n{\"s\":1,\"k\":\"start\"}\n{\"s\":1,\"k\":\"\xe2\x82";
     CHECK(open_traces({trace})->last_event() == 1);
+    CHECK(error_of(trace + "\"}\n") ==
+          "a.jsonl:3: the text is not UTF-8 (byte 0xe2); save the file as UTF-8");
     CHECK(error_of(std::string("\xff\xfe{\0", 4)) ==
           "a.jsonl:1: the text is not UTF-8 (byte 0xff); save the file as UTF-8");
   }
@@ -177,13 +179,12 @@ TEST_SUITE("trace reader") {
   TEST_CASE("text from a trace stays text") {
     const auto recording =
         open_traces({jsonl({"{'trace':1,'title':'a\\u001b[2J\\nb'}",
-                            "{'s':1,'k':'note','text':'**b** `c` \\ud83d\\ude00 \\ud800 \\u0000.'}",
+                            "{'s':1,'k':'note','text':'**b** `c` \\ud83d\\ude00 \\u0000.'}",
                             "{'s':1,'k':'timer','name':'" + std::string(5000, 'x') + "'}"})});
     CHECK(recording->scenario().title == "a [2J b");
     CHECK(recording->title(2).size() < 230);
     recording->seek(1);
-    CHECK(recording->observe({}).event.notes.at(0).sentence ==
-          "* *b* * 'c' \U0001F600 \uFFFD\uFFFD\uFFFD  .");
+    CHECK(recording->observe({}).event.notes.at(0).sentence == "* *b* * 'c' \U0001F600  .");
   }
 
   TEST_CASE("scenarios, traces and histories are told apart") {

@@ -21,7 +21,7 @@ BAD_MESSAGES = {
     message("c1", '{"type": "read_ok"}'): "sent c1 a reply whose in_reply_to is missing.",
     message().strip() + message(): "wrote a message that cannot be read (invalid JSON at column 58",
     message().replace('"', "'"): "wrote a message that cannot be read (invalid JSON at column 2",
-    message(body="[" * 1000 + "]" * 1000): "it is nested more than 32 levels deep",
+    message(body="[" * 1000 + "]" * 1000): "values are nested more than 32 levels deep",
     '{"term": 3}\n': 'is not a message: "{"term": 3}".',
     "\x1b[31m" + "é" * 200 + "\n": 'is not a message: "?[31m' + "é" * 47 + '…".',
 }

@@ -1,4 +1,5 @@
-// Parses one line of JSON into a flat list of views, without allocating per line.
+// Reads JSON with nlohmann-json into a flat list of values. Traces, histories and the tester share it, so
+// that the library's parser is compiled once, and the page downloads it once.
 #pragma once
 
 #include <cstdint>
@@ -9,17 +10,17 @@
 
 #include "base/result.h"
 
-namespace paxoscope::traces {
+namespace paxoscope {
 
 enum class JsonType : uint8_t { absent, null, boolean, number, string, array, object };
 
-/// A value in a parsed line. Its members or elements directly follow it in the list.
+/// A parsed value. Its members or elements directly follow it in the list.
 struct JsonValue {
   JsonType type = JsonType::absent;
   mutable bool looked_up = false;  ///< operator[] has returned this member, so its key is understood.
   uint32_t size = 1;               ///< The number of values in this subtree, including this one.
-  std::string_view key;            ///< In an object: the member's name, with its escapes.
-  std::string_view text;           ///< A scalar as written; a string without its quotes, with its escapes.
+  std::string_view key = {};       ///< In an object: the member's name.
+  std::string_view text = {};      ///< A string's contents, in valid UTF-8, or another scalar as written.
 
   struct Iterator {
     const JsonValue* value;
@@ -42,27 +43,35 @@ struct JsonValue {
   [[nodiscard]] std::optional<int64_t> scaled(double factor, int64_t limit) const;
 };
 
-/// Returns the text of a JSON string with its escapes resolved. A lone surrogate is kept, as invalid UTF-8.
-std::string unescape_json(std::string_view text);
-
-class JsonLineParser {
- public:
-  /// Parses a line that holds one object. The result points into `line`, and is valid until the next call.
-  Result<const JsonValue*> parse(std::string_view line);
-
- private:
-  bool parse_value(std::string_view key, int depth);
-  bool parse_children(char closing, int depth);
-  bool parse_string(std::string_view& text);
-  bool parse_number();
-  bool take(std::string_view word);
-  bool take_digits();
-  void skip_space();
-
-  std::string_view line_;
-  size_t position_ = 0;
-  bool is_too_deep_ = false;
-  std::vector<JsonValue> values_;
+struct JsonLimits {
+  size_t max_depth = 32;  ///< Arrays and objects inside each other.
+  size_t max_values = 4'000'000;
 };
 
-}  // namespace paxoscope::traces
+/// The text ends before its JSON value does.
+inline constexpr std::string_view kJsonEndsEarly = "json-ends-early";
+/// The text is not JSON. The error's text is the library's description of the cause.
+inline constexpr std::string_view kJsonSyntaxError = "json-syntax-error";
+
+/// A result is valid until the parser's next call.
+class JsonParser {
+ public:
+  JsonParser() = default;
+  explicit JsonParser(JsonLimits limits) : limits_(limits) {}
+
+  /// Parses the value at the start of `text`, and removes it. After an error, `text` starts at the byte that
+  /// revealed it.
+  Result<const JsonValue*> parse_prefix(std::string_view& text);
+  /// Parses a line that holds one object. A syntax error names its column.
+  Result<const JsonValue*> parse_line(std::string_view line);
+
+ private:
+  class Builder;
+
+  JsonLimits limits_;
+  std::vector<JsonValue> values_;
+  std::vector<uint32_t> open_;  ///< The positions of the arrays and objects that are not closed yet.
+  std::vector<char> texts_;     ///< What the values' keys and texts point into.
+};
+
+}  // namespace paxoscope
