@@ -11,6 +11,7 @@ namespace paxoscope {
 std::string plain_line(std::string_view text);
 
 /// Returns `text` as a JSON string literal that is valid UTF-8 and contains no raw control character.
+/// TOML reads the same escapes.
 std::string json_string_literal(std::string_view text);
 
 }  // namespace paxoscope

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/plain_line.h"
 #include "base/text.h"
 #include "base/words.h"
 
@@ -22,12 +23,13 @@ class TomlWriter {
   void key(std::string_view name, Number value) {
     key(name, concat(value));
   }
-  void text(std::string_view name, std::string_view value) { key(name, in_quotes(value)); }
+  void text(std::string_view name, std::string_view value) { key(name, json_string_literal(value)); }
   void flag(std::string_view name, bool value) { key(name, value ? "true" : "false"); }
   /// Writes the list on one line.
   void texts(std::string_view name, const std::vector<std::string>& values) {
     std::string items;
-    for (const std::string& value : values) items += concat(items.empty() ? "" : ", ", in_quotes(value));
+    for (const std::string& value : values)
+      items += concat(items.empty() ? "" : ", ", json_string_literal(value));
     key(name, concat("[", items, "]"));
   }
 

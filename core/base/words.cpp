@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "base/hex.h"
-
 namespace paxoscope {
 
 std::vector<std::string_view> split_words(std::string_view text) {
@@ -66,18 +64,6 @@ std::string WordReader::rest() const {
   std::string text;
   for (size_t i = next_; i < words_.size(); ++i) text.append(i == next_ ? "" : " ").append(words_[i]);
   return text;
-}
-
-std::string in_quotes(std::string_view text) {
-  std::string out = "\"";
-  for (char c : text) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (c == '"' || c == '\\') out += {'\\', c};
-    else if (c == '\n') out += "\\n";
-    else if (byte < 0x20 || byte == 0x7f) out.append("\\u00") += to_hex(byte, 2);
-    else out += c;
-  }
-  return out + "\"";
 }
 
 std::optional<uint64_t> read_number(std::string_view text, uint64_t max) {

@@ -55,9 +55,6 @@ Result<void> put(const Result<T>& value, Place& place) {
   return {};
 }
 
-/// With the escapes that both TOML and JSON read.
-std::string in_quotes(std::string_view text);
-
 /// Returns the integer that all of `text` spells, or nothing if it is malformed or does not fit into `Integer`.
 template <class Integer>
 std::optional<Integer> parse_integer(std::string_view text, int base = 10) {

@@ -3,6 +3,7 @@
 #include <bit>
 #include <string_view>
 
+#include "base/plain_line.h"
 #include "base/rng.h"
 #include "base/text.h"
 #include "base/words.h"
@@ -142,9 +143,9 @@ std::string paper_json(const char* script) {
     append_item(claims, ",",
                 claim == nullptr ? "null"
                                  : concat("{\"recovers\":", claim->recovers ? "true" : "false",
-                                          ",\"difference\":", in_quotes(claim->difference), "}"));
+                                          ",\"difference\":", json_string_literal(claim->difference), "}"));
   }
-  return concat("{\"script\":", in_quotes(script), ",\"claims\":[", claims, "]}");
+  return concat("{\"script\":", json_string_literal(script), ",\"claims\":[", claims, "]}");
 }
 
 }  // namespace
@@ -171,13 +172,13 @@ std::vector<Case> all_cases() {
 std::string header_line(uint64_t seeds) {
   std::string names, clusters;
   for (const SweepRow& row : empty_rows())
-    append_item(names, ",", "{\"id\":", in_quotes(row.protocol->info().id),
-                ",\"name\":", in_quotes(full_protocol_name(row.protocol->info())), "}");
+    append_item(names, ",", "{\"id\":", json_string_literal(row.protocol->info().id),
+                ",\"name\":", json_string_literal(full_protocol_name(row.protocol->info())), "}");
   for (const uint32_t servers : kClusterSizes) {
     std::string namings;
     for (uint64_t seed = 1; seed <= seeds; ++seed)
-      append_item(namings, ",", in_quotes(naming_for(servers, seed)));
-    append_item(clusters, ",", "\"", servers, "\":{\"setup\":", in_quotes(setup_text(servers)),
+      append_item(namings, ",", json_string_literal(naming_for(servers, seed)));
+    append_item(clusters, ",", "\"", servers, "\":{\"setup\":", json_string_literal(setup_text(servers)),
                 ",\"namings\":[", namings, "]}");
   }
   return concat("{\"seeds\":", seeds, ",\"protocols\":[", names, "],\"clusters\":{", clusters, "}}");
@@ -191,9 +192,10 @@ std::string case_line(const Case& tested, uint64_t seeds) {
   }
   std::string results;
   for (const SweepRow& row : rows) append_item(results, ",", result_json(row));
-  return concat("{\"family\":", in_quotes(tested.family), ",\"servers\":", tested.servers,
-                ",\"fault\":", in_quotes(tested.fault), ",\"quorum\":", tested.has_quorum ? "true" : "false",
-                ",\"steps\":", in_quotes(steps_text(tested)),
+  return concat("{\"family\":", json_string_literal(tested.family), ",\"servers\":", tested.servers,
+                ",\"fault\":", json_string_literal(tested.fault),
+                ",\"quorum\":", tested.has_quorum ? "true" : "false",
+                ",\"steps\":", json_string_literal(steps_text(tested)),
                 tested.paper != nullptr ? ",\"paper\":" + paper_json(tested.paper) : "", ",\"results\":[",
                 results, "]}");
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/plain_line.h"
 #include "base/text.h"
 #include "base/toml_writer.h"
 #include "base/words.h"
@@ -57,14 +58,14 @@ class Writer : TomlWriter {
     text(name, std::to_string(value / 10) + (value % 10 == 0 ? "" : "." + std::to_string(value % 10)) + "%");
   }
   void range(const char* name, TimeUs low, TimeUs high) {
-    key(name, "[" + in_quotes(duration_text(low)) + ", " + in_quotes(duration_text(high)) + "]");
+    key(name, "[" + json_string_literal(duration_text(low)) + ", " + json_string_literal(duration_text(high)) + "]");
   }
   /// On one line if there is only one.
   void list(const char* name, const std::vector<std::string>& values) {
     if (values.empty()) return;
     if (values.size() == 1) return texts(name, values);
     line(std::string(name) + " = [");
-    for (const std::string& value : values) line("  " + in_quotes(value) + ",");
+    for (const std::string& value : values) line("  " + json_string_literal(value) + ",");
     line("]");
   }
   /// Inferred topics are left out, because the loader infers them again.
@@ -196,8 +197,8 @@ class Writer : TomlWriter {
     key("servers", region.servers == 0 ? "[]" : names(servers_of(region.servers)));
     std::string latencies;
     for (size_t i = 0; i < region.latency_us.size(); ++i)
-      latencies += concat(i == 0 ? "" : ", ", in_quotes(scenario_.world.regions[i].name), " = ",
-                          in_quotes(duration_text(region.latency_us[i])));
+      latencies += concat(i == 0 ? "" : ", ", json_string_literal(scenario_.world.regions[i].name), " = ",
+                          json_string_literal(duration_text(region.latency_us[i])));
     if (!latencies.empty()) key("latency", "{ " + latencies + " }");
   }
 
