@@ -1,5 +1,6 @@
 // TOML 1.0 (https://toml.io/en/v1.0.0) as a tree. Made for files from strangers: everything is bounded, what is wrong is a
 // sentence with its place. Of numbers with a point, of dates and times only the type is kept.
+// It is not toml11, because that needs exceptions, does not bound nesting, and is many times larger and slower on the page.
 #pragma once
 
 #include <cstdint>
