@@ -1,7 +1,7 @@
 // Makes the file that a course system takes (Moodle, ILIAS, Canvas and others): this whole page, which there opens one lesson or
 // exam and reports how it went (scorm.js). It is in SCORM 1.2 form, the one that all of them know.
 import {pageBuild, requireBuild} from './build.js';
-import {zip} from './zip.js';
+import {zipSync} from './zip.js';  // fflate; web/cmake/Zip.cmake builds it
 
 const kFiles = 'files.json';  // the names of all that the page consists of
 const kPage = 'index.html';
@@ -54,5 +54,8 @@ export async function makeScormFile({title, opens, exam}) {
   const attributes = `data-opens="${escaped(opens)}"${passedAt === null ? '' : ` data-pass-mark="${passedAt}"`}`;
   const html = new TextDecoder().decode(page.bytes).replace('<html ', () => `<html ${attributes} `);
   page.bytes = new TextEncoder().encode(html);
-  return zip([{name: 'imsmanifest.xml', bytes: new TextEncoder().encode(manifest(title, passedAt, files))}, ...files]);
+  const entries = {'imsmanifest.xml': new TextEncoder().encode(manifest(title, passedAt, files))};
+  for (const {name, bytes} of files) entries[name] = bytes;
+  // The date is fixed, so that the same files make the same archive.
+  return new Blob([zipSync(entries, {mtime: new Date(1980, 0, 1)})], {type: 'application/zip'});
 }

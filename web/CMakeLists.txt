@@ -115,6 +115,7 @@ file(READ ${PAXOSCOPE_QRCODE} qrcode_source)
 file(CONFIGURE OUTPUT ${qrcode} CONTENT "@qrcode_source@\nexport default qrcode;\n" @ONLY)
 
 include(cmake/Encoders.cmake)
+include(cmake/Zip.cmake)
 
 # --- the page's modules and the app's glue. They share one run, because esbuild takes seconds to start.
 add_custom_command(
@@ -144,7 +145,7 @@ paxoscope_write_notices(${notices})
 # --- the service worker knows every file of the page by its content
 set(first_files ${page} ${app_files})
 set(later_files ${PROJECT_BINARY_DIR}/counterexamples.json ${PROJECT_BINARY_DIR}/scenarios.json ${PROJECT_BINARY_DIR}/released.json
-    ${PROJECT_BINARY_DIR}/fonts.json ${notices} ${qrcode} ${encoders})
+    ${PROJECT_BINARY_DIR}/fonts.json ${notices} ${qrcode} ${encoders} ${zip_library})
 foreach(file ${page_files} loader.js simulation.js link.js)
   get_filename_component(name ${file} NAME)
   if(name MATCHES "^(atlas|survival|sample-failure|slides-|live)")  # pages of their own, and files that are fetched on request
@@ -178,7 +179,7 @@ add_custom_command(
   OUTPUT ${service_worker}
   COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
           ${CMAKE_CURRENT_LIST_DIR}/service-worker.js ${service_worker} ${cached_files}
-  DEPENDS ${book_index} app ${PROJECT_BINARY_DIR}/app.js ${copies} ${minified} ${page} ${notices} ${encoders} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
+  DEPENDS ${book_index} app ${PROJECT_BINARY_DIR}/app.js ${copies} ${minified} ${page} ${notices} ${encoders} ${zip_library} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_service_worker.py
           ${CMAKE_CURRENT_LIST_DIR}/service-worker.js ${manual}/index.html
   COMMENT "Writing service-worker.js" VERBATIM)
 
@@ -194,7 +195,7 @@ add_custom_command(
   COMMENT "Writing the manual" VERBATIM)
 
 # Every step of a target waits for the programs that the target depends on, so the steps that need no program have their own.
-add_custom_target(site-assets DEPENDS ${copies} ${encoders} ${manual}/index.html)
+add_custom_target(site-assets DEPENDS ${copies} ${encoders} ${zip_library} ${manual}/index.html)
 add_dependencies(site-assets scenario-sources font-sources)
 add_custom_target(site ALL DEPENDS ${service_worker})
 add_dependencies(site site-assets engine)
@@ -204,7 +205,7 @@ if(PAXOSCOPE_EDITING)
 endif()
 add_dependencies(site book-pages)
 if(PAXOSCOPE_PUBLISHING)
-  set(site_files ${app_files} ${engine_files} ${copies} ${minified} ${page} ${notices} ${qrcode} ${encoders} ${names} ${service_worker})
+  set(site_files ${app_files} ${engine_files} ${copies} ${minified} ${page} ${notices} ${qrcode} ${encoders} ${zip_library} ${names} ${service_worker})
   list(REMOVE_ITEM site_files ${editable_files})
   install(FILES ${editable_files} DESTINATION .)
   include(cmake/Install.cmake)
