@@ -11,7 +11,7 @@ include(ImGui)  # compiled from source
 include(Fonts)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-list(FILTER sources EXCLUDE REGEX "/ui/(book|cli|desktop|cmake)/")
+list(FILTER sources EXCLUDE REGEX "/ui/(arguments|book|cli|desktop|cmake)/")
 if(EMSCRIPTEN)  # The page knows nothing of its C++ source.
   list(FILTER sources EXCLUDE REGEX "/ui/views/source/")
 endif()
@@ -59,12 +59,13 @@ if(glfw3_FOUND AND OPENGL_FOUND)
   file(READ ${sample_failure} sample_trace)
   file(CONFIGURE OUTPUT ${PAXOSCOPE_GENERATED_DIR}/ui/sample_failure.h
        CONTENT "#pragma once\ninline constexpr char kSampleFailure[] = R\"trace(@sample_trace@)trace\";\n" @ONLY)
-  file(GLOB desktop_sources CONFIGURE_DEPENDS desktop/*.cpp)
+  file(GLOB desktop_sources CONFIGURE_DEPENDS arguments/*.cpp desktop/*.cpp)
   list(FILTER desktop_sources EXCLUDE REGEX "/(main|live_request)\\.cpp$")
+  paxoscope_join(desktop_sources ui_desktop_arguments arguments desktop/command_line.cpp)  # CLI11 is slow to compile.
   paxoscope_join(desktop_sources ui_desktop)
   # The addresses are compiled again here, because the libraries that have them need Boost.
   paxoscope_library(paxoscope_window ${desktop_sources} desktop/live_request.cpp ${PROJECT_SOURCE_DIR}/core/node/address.cpp)
-  target_link_libraries(paxoscope_window PRIVATE header_json)
+  target_link_libraries(paxoscope_window PRIVATE header_cli11 header_json)
   if(TARGET header_boost)  # Without it, the app opens no live cluster.
     target_link_libraries(paxoscope_window PRIVATE header_boost)
     set_source_files_properties(desktop/live_request.cpp PROPERTIES COMPILE_DEFINITIONS PAXOSCOPE_HAS_BOOST)

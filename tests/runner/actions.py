@@ -93,6 +93,8 @@ def desktop_window(run: SuiteRun) -> None:
     run.expect_exit(0, *command)
     run.check(picture.exists() and picture.stat().st_size > 20_000, f"{picture} is missing or nearly empty")
     run.expect_exit(0, *command, "#v1/exam-1-7-3")  # What Share copies of an exam opens it again.
+    for wrong in ("--size 319x240", "--size 800x239", "--seed -1", "--drag 1,2,3", "--scale nan", "--resume chained"):
+        run.expect_exit(2, *command, *wrong.split())
     for script in ("edit_loop", "desktop_input", "desktop_live"):
         run.expect_exit(0, *display, "python3", "-IB", f"tests/runner/{script}.py", "build/native/paxoscope-desktop")
 

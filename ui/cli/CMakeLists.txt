@@ -1,7 +1,7 @@
 # The `paxoscope` program.
 paxoscope_find_headers(header_cli11 CLI CLI11 CLI11::CLI11)
 paxoscope_require_headers(header_cli11 CLI11 libcli11-dev cli11)
-file(GLOB command_sources CONFIGURE_DEPENDS *.cpp */*.cpp test/autograder/*.cpp)
+file(GLOB command_sources CONFIGURE_DEPENDS *.cpp */*.cpp test/autograder/*.cpp ${PROJECT_SOURCE_DIR}/ui/arguments/*.cpp)
 if(NOT TARGET paxoscope_node)
   list(FILTER command_sources EXCLUDE REGEX "/ui/cli/(serve|live/|fuzz_server)")
 endif()

@@ -6,15 +6,15 @@
 
 #include <CLI/CLI.hpp>
 
+#include "ui/arguments/help.h"
+#include "ui/arguments/option_readers.h"
 #include "ui/cli/command.h"
-#include "ui/cli/help.h"
 #include "ui/cli/installation.h"
 #include "ui/cli/lifeline.h"
 #include "ui/cli/list.h"
 #include "ui/cli/mark.h"
 #include "ui/cli/serve/live_commands.h"
 #include "ui/cli/open.h"
-#include "ui/cli/option_readers.h"
 #include "ui/cli/serve/serve_options.h"
 #include "ui/cli/solve.h"
 #include "ui/cli/test_command.h"

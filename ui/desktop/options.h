@@ -36,8 +36,4 @@ struct DesktopOptions {
   bool help = false;
 };
 
-/// Fills `options`. Returns one line that says what is wrong, or nothing.
-std::string read_options(int count, char** arguments, DesktopOptions& options);
-const char* usage();
-
 }  // namespace paxoscope::ui

@@ -24,6 +24,7 @@
 #include "scenarios/engine/run/search.h"
 #include "scenarios/teaching/work/work_directory.h"
 #include "ui/app/app.h"
+#include "ui/desktop/command_line.h"
 #include "ui/desktop/edit_loop.h"
 #include "ui/desktop/editor.h"
 #include "ui/desktop/files.h"
@@ -32,7 +33,6 @@
 #include "ui/desktop/live_url.h"
 #include "ui/desktop/menu_bar.h"
 #include "ui/desktop/opening.h"
-#include "ui/desktop/options.h"
 #include "ui/desktop/recent_files.h"
 #include "ui/desktop/sharing.h"
 #include "ui/desktop/trap.h"
@@ -490,11 +490,7 @@ int run(DesktopOptions options, const Fixtures& fixtures, Restart& restart) {
 
 int run_desktop(int count, char** arguments, const Fixtures& fixtures) {
   DesktopOptions options;
-  const std::string error = read_options(count, arguments, options);
-  if (!error.empty() || options.help) {
-    std::fprintf(error.empty() ? stdout : stderr, "%s%s", error.c_str(), usage());
-    return error.empty() ? 0 : 2;
-  }
+  if (const std::optional<int> exit_code = read_command_line(count, arguments, options)) return *exit_code;
   glfwSetErrorCallback([](int, const char* text) { std::fprintf(stderr, "paxoscope-desktop: %s\n", text); });
   if (glfwInit() == GLFW_FALSE) return 1;
   Restart restart = Restart::none;

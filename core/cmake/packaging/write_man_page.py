@@ -42,7 +42,7 @@ def read_help(*command: str) -> Help:
 
 
 def parse_help(text: str) -> Help:
-    """Reads the layout of ui/cli/help.cpp. Raises ValueError for another layout, rather than lose a section."""
+    """Reads the layout of ui/arguments/help.cpp. Raises ValueError for another layout, rather than lose a section."""
     result = Help()
     entries = result.options
     for line in filter(str.strip, text.splitlines()):

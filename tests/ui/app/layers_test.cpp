@@ -104,6 +104,7 @@ TEST_CASE("layers: includes in ui/ point down only") {
     for (const auto& [target, example] : edges) {
       const std::string include = example;
       CAPTURE(include);
+      if (target == "ui/arguments") continue;  // Both programs read their arguments with it.
       // The command line stands beside the layers, and shares no code with the screen.
       CHECK(directory.starts_with("ui/cli") == target.starts_with("ui/cli"));
       if (directory.starts_with("ui/cli")) continue;

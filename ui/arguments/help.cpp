@@ -1,4 +1,4 @@
-#include "ui/cli/help.h"
+#include "ui/arguments/help.h"
 
 #include <CLI/CLI.hpp>
 #include <set>
@@ -68,6 +68,7 @@ std::string help_text(const CLI::App& command, const std::string& name) {
                             help_section("Positionals", positionals));
 
   for (const std::string& group : command.get_groups()) {
+    if (group.empty()) continue;  // CLI11 hides these options.
     std::string options;
     for (const CLI::Option* option : command.get_options())
       if (option->nonpositional() && option->get_group() == group)

@@ -1,4 +1,4 @@
-#include "ui/cli/option_readers.h"
+#include "ui/arguments/option_readers.h"
 
 #include <string>
 
