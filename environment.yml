@@ -24,6 +24,7 @@ dependencies:
   - openssl
   - xxhash
   - glfw
+  - libpng
   # Tests
   - curl
   - doctest

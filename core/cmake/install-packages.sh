@@ -112,7 +112,7 @@ build_packages="cmake ninja-build ccache python3 python3-munkres python3-fonttoo
   nlohmann-json3-dev python3-markdown fonts-inter fonts-jetbrains-mono fonts-font-awesome"
 web_packages="node-qrcode-generator"
 native_packages="g++ gcc lld libboost-dev libxxhash-dev libssl-dev zlib1g-dev libcli11-dev libglfw3-dev libgl1-mesa-dev
-  libportal-dev"
+  libpng-dev libportal-dev"
 
 # --- conda-forge
 

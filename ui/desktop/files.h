@@ -9,8 +9,6 @@ namespace paxoscope::ui {
 
 /// In place of what the file held. Returns whether it worked.
 bool write_file(const std::string& path, const std::string& content);
-/// Takes RGB rows, the lowest first (as OpenGL reads them).
-std::string encode_png(int width, int height, const std::vector<unsigned char>& rgb);
 /// Returns the directory of My work: paxoscope/work in $XDG_DATA_HOME, else in ~/.local/share. It is empty if neither is known.
 std::string work_directory_path();
 /// Returns the file that --resume reads: paxoscope/last-run in $XDG_STATE_HOME, else in ~/.local/state. It may be empty too.

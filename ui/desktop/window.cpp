@@ -33,6 +33,7 @@
 #include "ui/desktop/live_url.h"
 #include "ui/desktop/menu_bar.h"
 #include "ui/desktop/opening.h"
+#include "ui/desktop/png_encoder.h"
 #include "ui/desktop/recent_files.h"
 #include "ui/desktop/sharing.h"
 #include "ui/desktop/trap.h"
