@@ -48,9 +48,9 @@ compile_separate_programs() {
   printf 'cmake_minimum_required(VERSION 3.25)\nproject(parent CXX)\nadd_subdirectory("%s" library)\n' "$PWD" >"$headers/CMakeLists.txt" &&
     cmake -G Ninja -S "$headers" -B "$headers/build" >/dev/null || return
   headers=$headers/build/library/public-include
-  for file in core/examples/*.cpp core/node/configuration/fallback/*.cpp tests/compat/{,*/}*.cpp tests/tester/maelstrom/elections/cpp/*.cpp; do
+  for file in core/examples/*.cpp core/node/configuration/fallback/*.cpp tests/compat/*.cpp tests/tester/maelstrom/elections/cpp/*.cpp; do
     warnings=(-Wall -Wextra -Werror)
-    [[ $file != tests/compat/* ]] || warnings=(-w)  # A released program is never edited, and a recorder runs once for each release.
+    [[ $file != tests/compat/* ]] || warnings=(-w)  # A recorder runs once for each release.
     "$zig/bin/zig" c++ -target "$2" -std=c++20 -g0 -O0 "${warnings[@]}" -I. -Icore -Icore/tester/starters/cpp -I"$headers" \
       -I"$scratch/build-$1/generated" -isystem "$libraries/include" -isystem build/fetched/imgui-1.90.1 \
       -c "$file" -o "$scratch/separate.o" || status=1
