@@ -12,8 +12,8 @@ from pathlib import Path
 DIRECTORIES = ("base", "multipaxos", "node", "omnipaxos", "quorum_register", "raft", "replica", "storage")
 # These structs have a `fields` function only so that the simulator can hash and show them.
 SIMULATED = re.compile("fields (Command|KeyValues.*|ShortText|Signature)")
-# The enums and variants that are written as numbers.
-NUMBERED = {"enum EntryKind", "enum PeerNotice", "enum RecordKind", "variant Body"}
+# The enums and variants that are written as their position.
+NUMBERED = {"enum EntryKind", "enum RecordKind", "variant Body"}
 
 
 def without_comments_and_strings(code):

@@ -128,17 +128,16 @@ void write_store_parts(const std::string& path) {
   write_file(path, to_bytes(parts));
 }
 
-/// Writes a case that has every action, fault, trigger, victim and read mode. It has format 2 if it limits a
-/// bandwidth, and format 1 otherwise.
+/// Writes a case that has every action, fault, trigger, victim and read mode.
 void write_server_case(const std::string& path, native::sim::Bandwidth bandwidth) {
   using namespace native::sim;
   workload::ServerCase saved{.seed = UINT64_MAX, .leases = true, .warm_up = false, .duration = 2'000'000};
   saved.bandwidth = bandwidth;
   for (const auto* protocol : server_protocols())
     if (protocol->info().id == std::string_view("raft-both")) saved.protocol = protocol;
-  saved.servers = {{100, 500, ReadPath::read_index, false, 2'000, 600, 64'000},
-                   {110, 510, ReadPath::lease, true, 2'100, 610, 65'000},
-                   {120, 520, ReadPath::log, true, 2'200, 620, 66'000}};
+  saved.servers = {{100, 500, ReadPath::read_index, 2'000, 600, 64'000},
+                   {110, 510, ReadPath::lease, 2'100, 610, 65'000},
+                   {120, 520, ReadPath::log, 2'200, 620, 66'000}};
   for (uint32_t i = 0; i < workload::kActionCount; ++i) {
     const auto action = static_cast<workload::Action>(i);
     const bool is_task = workload::is_operator_task(action);

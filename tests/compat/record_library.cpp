@@ -210,8 +210,7 @@ int main(int argc, char** argv) {
   const std::string directory = argv[1];
   write_messages(directory + "/peer-messages.txt");
   write_greeting(directory + "/peer-greeting.bin", 4);
-  write_greeting(directory + "/peer-greeting-flags.bin",
-                 native::Hello::kRequiredFlags);
+  write_greeting(directory + "/peer-greeting-flags.bin", native::Hello::kRequiredFlags);
   write_storage_file(directory + "/storage-file.bin");
   write_saved_progress(directory + "/settings.txt", directory + "/progress-link.txt");
   print_exam_codes();

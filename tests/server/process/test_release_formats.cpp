@@ -74,7 +74,7 @@ std::string in_current_case_format(std::string text) {
 TEST_SUITE("release formats") {
   TEST_CASE(
       "peer messages decode to the same kind, sender, receiver and ballot, and encode to the same bytes") {
-    std::ifstream file(fixture_path("peer-messages.txt"));
+    std::ifstream file(source_path("tests/compat/6a78ff73/peer-messages.txt"));
     std::string id, hexadecimal;
     uint64_t kind = 0, from = 0, to = 0, ballot = 0, count = 0;
     for (; file >> id >> kind >> from >> to >> ballot >> hexadecimal; ++count) {
@@ -97,7 +97,7 @@ TEST_SUITE("release formats") {
 
 #ifdef PAXOSCOPE_SERVERS
   TEST_CASE("a peer's greeting keeps its framing, version and fields") {
-    const std::string bytes = read_file(fixture_path("peer-greeting.bin"));
+    const std::string bytes = source_text("tests/compat/6a78ff73/peer-greeting.bin");
     const native::FoundRecord found = native::find_record(bytes, 0);
     REQUIRE(found.state == native::FoundRecord::State::whole);
     CHECK(found.record.kind == native::RecordKind::hello);
@@ -117,7 +117,7 @@ TEST_SUITE("release formats") {
   }
 
   TEST_CASE("the flags in a recorded greeting are those that a server requires") {
-    const std::string bytes = source_text("tests/compat/a58d9801/peer-greeting-flags.bin");
+    const std::string bytes = source_text("tests/compat/6a78ff73/peer-greeting-flags.bin");
     const native::FoundRecord found = native::find_record(bytes, 0);
     REQUIRE(found.state == native::FoundRecord::State::whole);
     const auto hello = from_bytes<native::Hello>(found.record.payload);
