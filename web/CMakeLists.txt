@@ -191,7 +191,7 @@ add_custom_command(
   OUTPUT ${manual}/index.html
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${manual}
   COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_LIST_DIR}/cmake/write_manual.py ${manual} ${PAXOSCOPE_RELEASE_URL}
-  DEPENDS ${manual_sources} ${CMAKE_CURRENT_BINARY_DIR}/manual-sources.txt cmake/write_manual.py cmake/moved_sections.py
+  DEPENDS ${manual_sources} ${CMAKE_CURRENT_BINARY_DIR}/manual-sources.txt cmake/write_manual.py
   COMMENT "Writing the manual" VERBATIM)
 
 # Every step of a target waits for the programs that the target depends on, so the steps that need no program have their own.

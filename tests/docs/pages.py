@@ -42,11 +42,10 @@ class Page:
         return re.findall(r"\]\(([^)\s]+)\)", re.sub(r"`[^`\n]*`", "", self.prose))
 
     def anchors(self):
-        """Returns the ids that GitHub gives the headings, and those that keep an earlier release's links working."""
+        """Returns the ids that GitHub gives the headings."""
         headings = re.findall(r"^#+ (.+)$", self.prose, re.M)
         slugs = Counter(re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings)
-        current = {f"{slug}-{repeat}" if repeat else slug for slug, count in slugs.items() for repeat in range(count)}
-        return current | set(re.findall(r'<span id="([^"]+)">', self.prose))
+        return {f"{slug}-{repeat}" if repeat else slug for slug, count in slugs.items() for repeat in range(count)}
 
     def section(self, title):
         """Returns the text under a second-level heading, or an empty string."""

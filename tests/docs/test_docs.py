@@ -138,14 +138,6 @@ class Links(DocsTest):
     def test_markdown_links_resolve(self):
         self.assertEqual({page.name: links for page in PAGES if (links := broken_links(page))}, {})
 
-    def test_the_anchors_of_every_release_exist(self):
-        fixtures = sorted((ROOT / "tests/compat").glob("*/manual-anchors.txt"))
-        self.assertTrue(fixtures)
-        for line in (line for fixture in fixtures for line in fixture.read_text().splitlines()):
-            name, *anchors = line.split()
-            published = HtmlPage(SITE / "docs" / name.replace(".md", ".html"))
-            self.assertEqual(set(anchors) - published.anchors(), set(), name)
-
     def test_named_source_files_exist(self):
         path = re.compile(rf"`((?:{'|'.join(SOURCE_DIRECTORIES)})/[a-z0-9_./-]*)`")
         named = {(page.name, name) for page in PAGES for name in path.findall(page.prose)}
@@ -158,8 +150,7 @@ class Links(DocsTest):
     def test_html_links_resolve_and_need_no_inline_code(self):
         self.assertIn("docs/index.html", HtmlPage(SITE / "index.html").links())
         files = sorted(SITE.glob("docs/*.html"))
-        merged = re.findall(r"^[\w-]+\.md ", (DOCS / "moved.txt").read_text(), re.M)
-        self.assertEqual(len(files), len([*DOCS.glob("*.md"), *ROOT.glob("core/rules/*.md"), *merged]))
+        self.assertEqual(len(files), len([*DOCS.glob("*.md"), *ROOT.glob("core/rules/*.md")]))
         pages = [HtmlPage(file) for file in files]
         self.assertEqual({link for page in pages for link in broken_links(page)}, set())
         for page in pages:

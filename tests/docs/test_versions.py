@@ -16,8 +16,8 @@ STRING_LITERAL = re.compile(r'"(?:[^"\\\n]|\\.)*"')
 
 
 def commits_in(text):
-    """Returns the hashes in Markdown text. A fixture's directory, a released anchor or a URL may contain one."""
-    text = re.sub(r"tests/compat/\w+|https://\S+|<span id=[^>]+>", "", RELEASE_ROW.sub("", text))
+    """Returns the hashes in Markdown text. A fixture's directory or a URL may contain one."""
+    text = re.sub(r"tests/compat/\w+|https://\S+", "", RELEASE_ROW.sub("", text))
     prose = re.sub(r"```.*?```|`[^`\n]*`", "", text, flags=re.S)
     return sorted({*RELEASE_COMMIT.findall(text), *ANY_COMMIT.findall(prose)})
 

@@ -6,7 +6,6 @@ The navigation follows the sections and links of web/docs/index.md. The pages us
 they work under the site's content security policy.
 """
 
-import copy
 import html
 import re
 import shutil
@@ -20,7 +19,6 @@ from xml.etree import ElementTree
 from xml.etree.ElementTree import Element
 
 import markdown  # type: ignore[import]
-from moved_sections import add_moved_anchors, read_moves
 
 ROOT = Path(__file__).resolve().parents[2]
 DOCS = ROOT / "web/docs"
@@ -39,7 +37,6 @@ TEMPLATE = """<!doctype html>
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="dark light">
 <title>{title}</title>
-<link rel="canonical" href="{name}">
 <link rel="icon" href="../icon.svg" type="image/svg+xml">
 <link rel="stylesheet" href="manual.css">
 </head>
@@ -170,7 +167,6 @@ def write_manual(output: Path, release_url: str = "RELEASE_URL") -> None:
     output.mkdir(parents=True, exist_ok=True)
     shutil.copyfile(STYLESHEET, output / STYLESHEET.name)
     sections = read_contents()
-    moves = read_moves()
     for source in sorted([*DOCS.iterdir(), *RULES.iterdir()]):
         name = page_name(source)
         if name is None:
@@ -184,19 +180,13 @@ def write_manual(output: Path, release_url: str = "RELEASE_URL") -> None:
         if name != "index.html":
             add_outline(main)
             title += " · Paxoscope manual"
-        # A page that was merged into this one keeps its address, as a copy of this one.
-        merged = [old for old, new in moves.items() if "#" not in old and new.partition("#")[0] == name]
-        for published_as in [name, *merged]:
-            content = copy.deepcopy(main)
-            add_moved_anchors(content, published_as, name, moves)
-            page = TEMPLATE.format(
-                title=html.escape(title),
-                name=name,
-                main=ElementTree.tostring(content, encoding="unicode", method="html"),
-                navigation=navigation(sections, name),
-            )
-            page = re.sub(r"\bRELEASE_URL/", f"{html.escape(release_url.rstrip('/'))}/", page)
-            (output / published_as).write_text(page, encoding="utf-8")
+        page = TEMPLATE.format(
+            title=html.escape(title),
+            main=ElementTree.tostring(main, encoding="unicode", method="html"),
+            navigation=navigation(sections, name),
+        )
+        page = re.sub(r"\bRELEASE_URL/", f"{html.escape(release_url.rstrip('/'))}/", page)
+        (output / name).write_text(page, encoding="utf-8")
 
 
 if __name__ == "__main__":
