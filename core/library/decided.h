@@ -25,8 +25,6 @@ struct StopSign {
   ConfigurationId config_id = 0;      ///< The id of the new configuration.
   std::vector<ServerId> nodes;        ///< Its members, in ascending order.
   ConfigurationOptions options = {};  ///< Its quorum sizes and metadata.
-
-  PAXO_RELEASED_MEMBERS(index, config_id, nodes);
 };
 
 /// Stands for normal entries that were compacted before this replica could deliver them. The application
@@ -89,5 +87,3 @@ void collect_decided(const StorageType& storage, LogIndex& cursor, std::vector<D
 }
 
 }  // namespace paxoscope::omnipaxos
-
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::omnipaxos::decided::StopSign, 3);

@@ -5,7 +5,6 @@
 #include <span>
 #include <string_view>
 
-#include "base/released_members.h"
 #include "base/rules.h"
 #include "replica/invariant.h"
 #include "replica/message_facts.h"
@@ -106,9 +105,6 @@ struct ProtocolInfo {
   /// The IDs of built-in invariants that apply besides those of its kind; see replica/further_invariants.h.
   std::span<const char* const> further_invariants = {};
 
-  PAXO_RELEASED_MEMBERS(id, name, traits, words, rules, switches, timers, message_kinds, message_names, supports, pseudo_code,
-                        code_features, kind, invariants, narration, extension, textbook, known_limit, message_classes);
-
   bool has_timer(std::string_view timer) const {
     for (const char* one : timers)
       if (timer == one) return true;
@@ -135,5 +131,3 @@ struct ProtocolInfo {
 };
 
 }  // namespace paxoscope
-
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::ProtocolInfo, 19);

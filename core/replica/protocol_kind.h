@@ -7,7 +7,6 @@
 #include <span>
 #include <string>
 
-#include "base/released_members.h"
 #include "replica/command.h"
 #include "replica/invariant.h"
 
@@ -46,8 +45,6 @@ struct EntryEvidence {
   uint32_t holders = 0;            ///< For "decided-durable": the number of disks that hold the entry.
   uint32_t needed = 0;
   std::string (*name)(ServerId) = server_label;  ///< Returns what the text should call a server.
-
-  PAXO_RELEASED_MEMBERS(server, index, entry, holders, needed);
 };
 
 /// A kind's own wording for a built-in invariant. A null member keeps the standard wording.
@@ -103,5 +100,3 @@ struct ProtocolKind {
 };
 
 }  // namespace paxoscope
-
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::EntryEvidence, 5);

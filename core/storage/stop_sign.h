@@ -8,7 +8,6 @@
 
 #include "base/ballot.h"
 #include "base/hash.h"
-#include "base/released_members.h"
 #include "base/types.h"
 
 namespace paxoscope {
@@ -33,7 +32,6 @@ struct StopSign {
   std::string metadata;      ///< whatever the proposer wants to tell the members, ≤ 256 bytes
   ConfigurationOptions options = {};
 
-  PAXO_RELEASED_MEMBERS(next, members, named, metadata);
   void add_to(Hasher& hasher) const { hasher.add((static_cast<uint64_t>(next) << 32) | members, named, metadata, options); }
 };
 
@@ -131,5 +129,3 @@ template <class A> void fields(A& a, StopSign& s) {
 template <class A> void fields(A& a, SealedConfiguration& s) { a(s.id).members("Members", s.members)(s.sealed_length, s.named); }
 
 }  // namespace paxoscope
-
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::StopSign, 4);

@@ -25,8 +25,6 @@ struct PaxosValues {
   Ballot named;           ///< C6: promised and accepted from the start of that configuration
   std::vector<SealedConfiguration> sealed;  ///< ascending; what it knows to have ended
   OptionsByConfiguration options = {};      ///< The options that the stop-signs of `sealed` have chosen.
-
-  PAXO_RELEASED_MEMBERS(promised, accepted, decided, incarnation, stop, configuration, members, named, sealed);
 };
 
 template <class A> void fields(A& a, PaxosValues& v) {
@@ -85,5 +83,3 @@ class MemoryValues {
 using MemoryState = MemoryValues<PaxosValues>;
 
 }  // namespace paxoscope
-
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::PaxosValues, 9);

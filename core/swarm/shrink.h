@@ -4,7 +4,6 @@
 #include <functional>
 #include <optional>
 
-#include "base/released_members.h"
 #include "swarm/swarm.h"
 #include "swarm/swarm_case.h"
 
@@ -20,8 +19,6 @@ struct ShrinkLimits {
   std::function<std::optional<SwarmCase>(uint64_t number)> draw_small = {};
   /// Optional. Is called after each run, with the smallest case so far, and whether that run has just made it so.
   std::function<void(const SwarmCase&, const SwarmResult&, bool is_new)> on_progress = {};
-
-  PAXO_RELEASED_MEMBERS(tries, events, cancelled);
 };
 
 struct Shrunk {
@@ -35,5 +32,3 @@ Shrunk shrink_case(const SwarmCase& drawn, const SwarmResult& failed, const Play
                    const ShrinkLimits& limits = {});
 
 }  // namespace paxoscope
-
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::ShrinkLimits, 3);

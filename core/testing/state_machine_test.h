@@ -12,7 +12,6 @@
 #include <string_view>
 #include <utility>
 
-#include "base/released_members.h"
 #include "base/rng.h"
 #include "library/encoding.h"
 #include "node/node.h"
@@ -80,8 +79,6 @@ struct StateMachineTest {
   /// Optional. Describes the state, leaving out whatever may differ between servers. The test compares the
   /// rows, the report lists those that differ, and the recording shows them.
   std::function<StateDescription(const Machine&)> describe = {};
-
-  PAXO_RELEASED_MEMBERS(generate, invariant, label, create);
 };
 
 namespace detail {
@@ -158,13 +155,3 @@ template <class Machine>
 }
 
 }  // namespace paxoscope
-
-// PAXO_RELEASED_MEMBER_COUNT, for a template.
-// NOLINTBEGIN(bugprone-std-namespace-modification): a program may specialize these for its own types.
-template <class Machine>
-struct std::tuple_size<paxoscope::StateMachineTest<Machine>> : std::integral_constant<size_t, 4> {};
-template <size_t I, class Machine>
-struct std::tuple_element<I, paxoscope::StateMachineTest<Machine>>
-    : std::remove_reference<
-          decltype(std::declval<paxoscope::StateMachineTest<Machine>&>().template get<I>())> {};
-// NOLINTEND(bugprone-std-namespace-modification)

@@ -12,7 +12,6 @@
 #include <utility>
 #include <vector>
 
-#include "base/released_members.h"
 #include "base/rng.h"
 #include "library/encoding.h"
 #include "omnipaxos/log/storage_changes.h"
@@ -312,8 +311,6 @@ struct StorageTest {
   /// Optional. All files of the storage, or their directories. Some crashes then tear the last write. The
   /// test rewrites and removes these files, and no others.
   std::vector<std::string> files = {};
-
-  PAXO_RELEASED_MEMBERS(generate, erase, open, sync);
 };
 
 /// Writes, truncates, trims and reopens the storage at random, until a seed fails. The outcome's `check`
@@ -334,12 +331,3 @@ template <class Stored>
 }
 
 }  // namespace paxoscope
-
-// PAXO_RELEASED_MEMBER_COUNT, for a template.
-// NOLINTBEGIN(bugprone-std-namespace-modification): a program may specialize these for its own types.
-template <class Stored>
-struct std::tuple_size<paxoscope::StorageTest<Stored>> : std::integral_constant<size_t, 4> {};
-template <size_t I, class Stored>
-struct std::tuple_element<I, paxoscope::StorageTest<Stored>>
-    : std::remove_reference<decltype(std::declval<paxoscope::StorageTest<Stored>&>().template get<I>())> {};
-// NOLINTEND(bugprone-std-namespace-modification)

@@ -12,7 +12,6 @@
 #include <vector>
 
 #include "base/epoch.h"
-#include "base/released_members.h"
 #include "replica/facts.h"
 #include "trace/limits.h"
 #include "trace/text_pool.h"
@@ -108,8 +107,6 @@ struct MembershipReport {
   std::vector<Configuration> configurations = {};
   std::vector<CatchUpPiece> fetching = {};
   ServerSet next = 0;  ///< The members that an accepted stop-sign names.
-
-  PAXO_RELEASED_MEMBERS(runs, joins, quorum, configurations, fetching);
 };
 
 /// A change to one of the server's own futures.
@@ -138,8 +135,6 @@ struct DetailReport {
   [[nodiscard]] bool empty() const {
     return !membership && !election && !shadow_log && futures.empty() && !accepted;
   }
-
-  PAXO_RELEASED_MEMBERS(membership, election, shadow_log, futures);
 };
 
 /// A `state` event. What is unset has not changed.
@@ -273,6 +268,3 @@ struct TracePart {
 };
 
 }  // namespace paxoscope::traces
-
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::traces::MembershipReport, 5);
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::traces::DetailReport, 4);

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "base/epoch.h"
-#include "base/released_members.h"
 #include "base/types.h"
 #include "replica/command.h"
 #include "replica/message_facts.h"
@@ -217,13 +216,6 @@ struct ServerView {
   /// What the text calls A, B, C…. The host sets them before the protocol describes the server.
   std::vector<std::string> names = {};
 
-  PAXO_RELEASED_MEMBERS(id, status, state_lost, role, role_text, activity, support, accepts, learns, epoch,
-                        leads, has_quorum_mark, quorum_connected, heard, members, decided_index, log_length,
-                        trimmed_to, snapshot_to, timers, clock_offset_us, clock_rate_ppm, configuration,
-                        joining, catch_up, fields, cells, registers, rounds, shadow_log, election, details,
-                        discarded, role_id, proposes, name, inferred, certificates, low_watermark,
-                        high_watermark);
-
   /// The next field. `durable`: a crash leaves it.
   void show(std::string name, FieldValue value, bool durable = false) {
     fields.push_back({std::move(name), named_value(std::move(value), names), {}, {}, durable});
@@ -242,8 +234,6 @@ struct LinkView {
   uint32_t duplication_permille = 0;
   TimeUs flap_us = 0;      ///< The length of each outage and each working phase; 0 unless it flaps.
   bool in_outage = false;  ///< It flaps, and loses what is sent now.
-
-  PAXO_RELEASED_MEMBERS(from, to, up, latency_us, loss_permille, in_use, slow, duplication_permille);
 };
 
 enum class MessageFamily : uint8_t { request, reply, refusal, decision, heartbeat, transfer };
@@ -273,10 +263,6 @@ struct MessageView {
   TrayState tray = TrayState::sent;  ///< If it is waiting or withheld, it has not left its sender, and `deliver_us` means nothing.
   LieKind lie = LieKind::none;       ///< How its Byzantine sender altered it.
   std::vector<std::string> names = {};  ///< As in ServerView.
-
-  PAXO_RELEASED_MEMBERS(id, from, to, family, name, value, epoch, sent_us, deliver_us, attempts, fields,
-                        summary, detail, brief, stale, type, traits, acknowledged, fencing_epoch, held, slot,
-                        tray, lie);
 };
 
 /// Why something changed: the rule, the values it looked at, what caused it.
@@ -323,8 +309,6 @@ struct CheckView {
   uint64_t event = 0;
   LogIndex index = 0;
   uint64_t attempt_id = 0;
-
-  PAXO_RELEASED_MEMBERS(id, name, detail, holds, text);
 };
 
 /// A set of servers that replicate together, as far as any server knows of it.
@@ -476,8 +460,3 @@ struct LogWindow {
 };
 
 }  // namespace paxoscope
-
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::ServerView, 40);
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::MessageView, 23);
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::LinkView, 8);
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::CheckView, 5);

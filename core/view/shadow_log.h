@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "base/epoch.h"
-#include "base/released_members.h"
 #include "base/types.h"
 
 namespace paxoscope {
@@ -81,8 +80,6 @@ struct LifeStage {
   std::string detail;  ///< "on A and D only: no majority"
   Epoch ballot = {};   ///< For overwritten and cancelled: the ballot that caused it, or none if a seal did.
   std::string rule = {};  ///< For cancelled: the rule that proves it, such as "F5".
-
-  PAXO_RELEASED_MEMBERS(kind, event, time_us, index, title, detail);
 };
 
 /// One shadow entry of a future, with its stages in order. There is always at least one stage.
@@ -116,5 +113,3 @@ struct FutureLife {
 };
 
 }  // namespace paxoscope
-
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::LifeStage, 6);

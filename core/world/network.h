@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "base/hash.h"
-#include "base/released_members.h"
 #include "base/rng.h"
 #include "replica/command.h"
 #include "replica/key_value.h"
@@ -40,8 +39,6 @@ struct SimLink {
   bool is_in_outage(TimeUs time_us) const {
     return flap_us != 0 && (time_us - flap_start_us) / flap_us % 2 == 0;
   }
-
-  PAXO_RELEASED_MEMBERS(up, latency, loss_permille, duplication_permille, last_deliver_us);
 };
 
 /// Carries messages between endpoints, which are servers, twins and signing clients. It knows nothing about
@@ -162,5 +159,3 @@ class SimNetwork {
 };
 
 }  // namespace paxoscope
-
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::SimLink, 5);

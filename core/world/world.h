@@ -12,7 +12,6 @@
 
 #include "base/address.h"
 #include "base/copied.h"
-#include "base/released_members.h"
 #include "base/rng.h"
 #include "base/shared.h"
 #include "replica/command.h"

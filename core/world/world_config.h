@@ -6,7 +6,6 @@
 #include <string_view>
 #include <vector>
 
-#include "base/released_members.h"
 #include "base/result.h"
 #include "base/types.h"
 #include "replica/options.h"
@@ -136,16 +135,8 @@ struct WorldConfig {
   /// A client's commands depend only on its position, so they are the same for every protocol and seed.
   bool same_commands = false;
 
-  PAXO_RELEASED_MEMBERS(servers, members, first_leader, election_timeout_us, resend_us, latency, loss_permille,
-                        duplication_permille, disk, datagram, clients, calm_takeover, priorities, read_quorum, write_quorum,
-                        roles, delta_after, message_entries, empty_probes, batch_entries, batch_wait_us, relay, reads,
-                        clock_drift_permille, sessions, buffer, resubmit, heartbeat_us, jitter_permille, topology, regions,
-                        server_settings, initial_logs, textbook, optimizations, byzantine, names);
-
   /// Returns whether any server has a disk latency.
   bool writes_take_time() const;
 };
 
 }  // namespace paxoscope
-
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::WorldConfig, 37);

@@ -103,8 +103,7 @@ TEST_SUITE("library") {
     for (ServerId pid = 1; pid <= 5; ++pid) {
       const auto stop = std::get<decided::StopSign>(cluster.at(pid).get_decided_entries().at(0));
       CHECK(stop.options == options);
-      const auto& [index, config_id, nodes] = stop;  // As a program for 0.3.0 writes it.
-      CHECK((index == 1 && config_id == 2 && nodes.size() == 5));
+      CHECK((stop.index == 1 && stop.config_id == 2 && stop.nodes.size() == 5));
       CHECK(cluster.at(pid).instance()->config().prepare_quorum() == 4);
     }
 

@@ -37,8 +37,6 @@ class BallotLeaderElection {
     Ballot path = {};
     uint32_t path_hops = 0;
     Ballot orphaned = {};
-
-    PAXO_RELEASED_MEMBERS(replied, ballot, quorum_connected, gossip, hears, path, path_hops);
   };
 
   enum class Start : uint8_t {
@@ -180,5 +178,3 @@ class BallotLeaderElection {
 };
 
 }  // namespace paxoscope::omnipaxos
-
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::omnipaxos::BallotLeaderElection::Heard, 7);

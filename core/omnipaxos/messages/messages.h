@@ -6,7 +6,6 @@
 #include <variant>
 
 #include "base/ballot.h"
-#include "base/released_members.h"
 #include "base/types.h"
 #include "base/variant_index.h"
 #include "omnipaxos/log/attempts.h"
@@ -36,8 +35,6 @@ struct HeartbeatReply {
   Ballot path = {};   ///< its sender can get proposals to the leader of this ballot; only for relays, never elected (F9)
   uint32_t path_hops = 0;  ///< servers that pass them on, its sender included; 0: it has no path to offer
   Ballot orphaned = {};    ///< The sender's promise, if it cannot reach that ballot's owner (P9.orphan).
-
-  PAXO_RELEASED_MEMBERS(round, ballot, quorum_connected, gossip, hears, path, path_hops);
 };
 
 /// "Promise me n." `length` and `decided` describe the leader's log (P1, P2).
@@ -187,8 +184,6 @@ struct NewConfiguration {
   Ballot named;
   std::vector<SealedConfiguration> sealed;
   OptionsByConfiguration options = {};  ///< The options that the stop-signs of `sealed` have chosen.
-
-  PAXO_RELEASED_MEMBERS(configuration, members, sealed_length, donors, named, sealed);
 };
 
 /// "I hold the sealed log, durably" (C3, C5).
@@ -338,6 +333,3 @@ struct Message {
 template <class A, class T> void fields(A& a, Message<T>& m) { a.id(m.from).id(m.to)(m.configuration, m.body); }
 
 }  // namespace paxoscope::omnipaxos
-
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::omnipaxos::HeartbeatReply, 7);
-PAXO_RELEASED_MEMBER_COUNT(paxoscope::omnipaxos::NewConfiguration, 6);
