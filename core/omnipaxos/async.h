@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "omnipaxos/config/config.h"
-#include "omnipaxos/sequence_paxos/leader_state.h"  // Releases offered its names with this header.
 #include "omnipaxos/shadow_log/proposer.h"
 
 namespace paxoscope::omnipaxos {

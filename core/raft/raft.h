@@ -20,7 +20,6 @@
 #include "raft/server/state_hash.h"
 #include "raft/server/voter.h"
 #include "replica/propose_error.h"
-#include "replica/role_slot.h"
 #include "storage/disk_watchdog.h"
 
 namespace paxoscope::raft {
@@ -325,9 +324,12 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
   const Servers& granted() const { return candidate_.tally().granted(); }
   const Servers& refused() const { return candidate_.tally().refused(); }
   /// Returns what a leader knows of each other member. It is empty in the other roles.
-  const std::vector<Progress<T>>& progress() const { return leader_.or_empty().state().followers; }
+  const std::vector<Progress<T>>& progress() const {
+    static const std::vector<Progress<T>> kNone;
+    return leader_ ? leader_->state().followers : kNone;
+  }
   /// Returns the configuration whose majorities last advanced this leader's commit index, or null.
-  const MembershipRef& commit_membership() const { return leader_.or_empty().commit_membership(); }
+  MembershipRef commit_membership() const { return leader_ ? leader_->commit_membership() : nullptr; }
   /// Returns the voters that this leader is working toward, or null.
   const Servers* wanted_voters() const { return leader_ ? leader_->target_voters() : nullptr; }
   ServerId handing_over_to() const { return leader_ ? leader_->state().transfer_target : 0; }
@@ -730,7 +732,7 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
 
   detail::FollowerRole<Server> follower_;
   detail::CandidateRole<Server> candidate_;
-  paxoscope::detail::RoleSlot<detail::LeaderRole<Server>> leader_;
+  std::optional<detail::LeaderRole<Server>> leader_;
   detail::ProposalQueue<Server> proposals_;
 
   // A leader's timers and checks. They keep their last values between its terms.

@@ -27,7 +27,6 @@ class LeaderRole {
   using Server = ServerState<T, State>;
   using Outbox = typename Server::Outbox;
 
-  LeaderRole() : sequencer_(Ballot{}) {}
   LeaderRole(const Ballot& ballot, const std::vector<ServerId>& peers) : sequencer_(ballot) {
     state_.ballot = ballot;
     state_.followers.resize(peers.size());

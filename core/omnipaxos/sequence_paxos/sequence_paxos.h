@@ -16,7 +16,6 @@
 #include "omnipaxos/sequence_paxos/follower.h"
 #include "omnipaxos/sequence_paxos/forwarder.h"
 #include "omnipaxos/sequence_paxos/leader.h"
-#include "omnipaxos/sequence_paxos/leader_slot.h"
 #include "omnipaxos/sequence_paxos/relayer.h"
 #include "omnipaxos/sequence_paxos/state_hash.h"
 #include "omnipaxos/shadow_log/proposer.h"  // Programs expect it from this header.
@@ -274,10 +273,10 @@ class SequencePaxos {
   ShadowLog<T>& proposer() { return server_.shadow_log; }
   const ShadowLog<T>& proposer() const { return server_.shadow_log; }
   /// Returns an empty state unless this server leads.
-  const detail::LeaderProgress& leader_progress() const { return leader_.progress(); }
-  /// Returns the same in the form that programs may rely on. The reference stays valid and current.
-  /// The first call makes that copy, so no other thread may use this server meanwhile.
-  const LeaderState& leader_state() const { return leader_.released_state(); }
+  const detail::LeaderProgress& leader_progress() const {
+    static const detail::LeaderProgress kNone;
+    return leader_ ? leader_->state() : kNone;
+  }
   const Session& session() const { return follower_.session(); }
   const Route& route() const { return forwarder_.route(); }
   /// Returns whether this server still prepares its own ballot, and meanwhile uses a relay to a lower one.
@@ -343,7 +342,9 @@ class SequencePaxos {
   detail::ServerRole role() const {
     return leader_ ? detail::ServerRole::leader : detail::ServerRole::follower;
   }
-  detail::RoleState role_state() const { return {role(), phase(), leader_progress().ballot}; }
+  detail::RoleState role_state() const {
+    return {role(), phase(), leader_ ? leader_->state().ballot : Ballot{}};
+  }
   bool is_accepting_leader() const { return leader_ && phase() == Phase::accept; }
 
   void become_follower(Phase phase) {
@@ -437,7 +438,7 @@ class SequencePaxos {
   }
 
   void handle_accepted(ServerId from, const Accepted& accepted) {
-    const bool is_current = is_accepting_leader() && accepted.ballot == leader_progress().ballot;
+    const bool is_current = is_accepting_leader() && accepted.ballot == leader_->state().ballot;
     server_.observer.report(detail::AcceptedReceived{accepted, role_state(), is_current});
     if (is_current) leader_->handle_accepted(server_, from, accepted);
   }
@@ -536,7 +537,7 @@ class SequencePaxos {
 
   detail::ServerState<T, State> server_;
   detail::FollowerRole<T, State> follower_;
-  detail::LeaderSlot<detail::LeaderRole<T, State>> leader_;
+  std::optional<detail::LeaderRole<T, State>> leader_;
   detail::Forwarder<T, State> forwarder_;
   detail::Relayer<T, State> relayer_;
   detail::Rejections rejections_;

@@ -23,7 +23,6 @@ class LeaderRole {
  public:
   using T = typename Server::Entry;
 
-  LeaderRole() = default;
   explicit LeaderRole(const Server& server) : durable_at_last_collect_(own_match_index(server)) {
     state_.track_members(server);
   }

@@ -97,7 +97,7 @@ class Witness {
         report(kDecidedNotChosen, name + " decided " + entry + ", which is not chosen");
     }
     see_snapshot(name, s.paxos().storage().snapshot);
-    if (s.is_leader() && seen.leads != s.paxos().leader_state().ballot) see_leader(s, seen);
+    if (s.is_leader() && seen.leads != s.paxos().leader_progress().ballot) see_leader(s, seen);
   }
 
  private:
@@ -129,7 +129,7 @@ class Witness {
     if (sum != snapshot->state) report(kSnapshotDiffers, name + "'s snapshot is not the sum of its entries");
   }
   void see_leader(const Server& s, Seen& seen) {
-    seen.leads = s.paxos().leader_state().ballot;
+    seen.leads = s.paxos().leader_progress().ballot;
     for (const auto& [index, in_ballots] : chosen_)
       for (const auto& [b, entry] : in_ballots) {
         const bool held = index <= s.paxos().storage().log.trimmed_to() ||

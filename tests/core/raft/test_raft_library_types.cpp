@@ -1,4 +1,4 @@
-// What programs may pass to Raft as its entry type and observer, and what they may keep.
+// What programs may pass to Raft as its entry type.
 #include <doctest/doctest.h>
 
 #include <vector>
@@ -12,35 +12,19 @@ struct ExplicitEntry {
   int value;
 };
 
-struct Watcher;
-using WatchedRaft = Raft<ExplicitEntry, MemorySequence<ExplicitEntry>, MemoryRaftState, Watcher>;
-
-struct Watcher : NoNotes {
-  std::vector<Move> moves;
-  void moved(Move move, WatchedRaft&, const Mark*) { moves.push_back(move); }
-};
-
-TEST_CASE(
-    "raft library: an explicit entry type, an observer that may change the server, and kept references") {
+TEST_CASE("raft library: an entry type may have an explicit constructor") {
   Config config;
   config.id = 1;
   config.initial.voters = {1};
-  config.initial.learners = {2};
-  WatchedRaft raft = *WatchedRaft::with(config, {{}, {}, MemoryRaftState(), {}});
-  const auto& followers = raft.progress();
-  const MembershipRef& counted = raft.commit_membership();
+  auto raft = *Raft<ExplicitEntry>::with(config, {{}, {}, MemoryRaftState(), {}});
   std::vector<Message<ExplicitEntry>> out;
 
   raft.fire_election();
+  REQUIRE(raft.propose(ExplicitEntry(7)).has_value());
   raft.take_outgoing(out);
-  CHECK(raft.observer().moves ==
-        std::vector<Move>{Move::follower, Move::candidate, Move::leader, Move::entry, Move::commit});
-  CHECK(followers.size() == 1);
-  CHECK(counted != nullptr);
-
-  raft.handle({2, 1, raft.term() + 1, Refused{}});
-  CHECK(followers.empty());
-  CHECK(counted == nullptr);
+  const Entries<ExplicitEntry> committed = raft.get_committed_entries(2);
+  REQUIRE(committed.size() == 1);
+  CHECK(committed[0].value == 7);
 }
 
 }  // namespace paxoscope::raft::library_types_test
