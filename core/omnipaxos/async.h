@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "omnipaxos/config/config.h"
-#include "omnipaxos/shadow_log/proposer.h"
+#include "omnipaxos/shadow_log/shadow_log.h"
 
 namespace paxoscope::omnipaxos {
 

@@ -11,8 +11,6 @@
 
 namespace paxoscope::raft {
 
-using ReadMode = ReadPath;
-
 /// Times are ticks; the host decides how long a tick is. Servers check it with `validate` when they start.
 struct Config {
   ServerId id = 0;

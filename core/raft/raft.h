@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "base/overloaded.h"
-#include "raft/explain/line_hooks.h"  // Releases offered its names with this header.
 #include "raft/server/adaptive_timeouts.h"
 #include "raft/server/candidate.h"
 #include "raft/server/follower.h"

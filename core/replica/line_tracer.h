@@ -8,7 +8,6 @@
 
 #include "base/ballot.h"
 #include "base/types.h"
-#include "replica/released_macros.h"  // Releases offered them with this header.
 
 namespace paxoscope {
 

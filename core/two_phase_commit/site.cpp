@@ -99,15 +99,6 @@ void Site::advance_decided() {
   pending_writes_.erase(pending_writes_.begin(), write);
 }
 
-void Site::note(Rule rule, const char* sentence, TransactionId transaction) {
-  note(static_cast<uint8_t>(rule), sentence, transaction);
-}
-
-void Site::note(uint8_t rule, const char* sentence, TransactionId transaction) {
-  if (config_.explain)
-    observer_.notes().add(rule, config_.id, sentence, {note_count("Transaction", transaction)});
-}
-
 void Site::add_to(Hasher& hasher) const {
   HashWriter writer(hasher);
   writer(dirty_, decided_, outbox_.at_once);

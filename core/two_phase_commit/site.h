@@ -67,12 +67,7 @@ class Site {
 
   /// Returns the receiver of the handlers' reports.
   detail::Observer& observer() { return observer_; }
-  /// Only programs for earlier releases use the tracer directly.
-  const LineTracer& lines() const { return config_.lines; }
-  void trace_lines(LineTracer tracer) {
-    config_.lines = tracer;
-    observer_.trace_lines(tracer);
-  }
+  void trace_lines(LineTracer tracer) { observer_.trace_lines(tracer); }
 
   uint64_t now() const { return now_; }
   void advance_clock(uint32_t ticks) { now_ += ticks; }
@@ -117,11 +112,6 @@ class Site {
   /// Starts a write if the state has changed, and appends the messages that may be sent to `out`.
   void flush(std::vector<Message>& out);
 
-  /// Only programs for earlier releases add a note without a report. In `sentence`, {s} is this server and
-  /// {0} is the transaction.
-  void note(Rule rule, const char* sentence, TransactionId transaction);
-  /// Cites the rule at this position in the running protocol's catalogue.
-  void note(uint8_t rule, const char* sentence, TransactionId transaction);
   std::vector<Note> take_notes() { return observer_.notes().take(); }
 
   /// Hashes the volatile state.

@@ -79,15 +79,6 @@ TEST_CASE("the screen includes no protocol, and scenarios no screen") {
   });
 }
 
-TEST_CASE("only programs for earlier releases use the tracing macros") {
-  const std::regex macro("PAXO_(TRACING|LINE|IF|RULE|SKIPPED|STEP)\\(");
-  std::string users;
-  for (const auto& entry : fs::recursive_directory_iterator(source_path("core")))
-    if (entry.is_regular_file() && std::regex_search(content_of(entry.path()), macro))
-      users += entry.path().filename().string();
-  CHECK(users == "released_macros.h");
-}
-
 TEST_CASE("the map for newcomers leads to what it names") {
   const std::string map = content_of(source_path("web/docs/architecture.md"));
   const std::regex row("\\| `([^`]+)` \\| `([^`]+)` \\|");

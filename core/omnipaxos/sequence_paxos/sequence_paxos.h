@@ -18,7 +18,6 @@
 #include "omnipaxos/sequence_paxos/leader.h"
 #include "omnipaxos/sequence_paxos/relayer.h"
 #include "omnipaxos/sequence_paxos/state_hash.h"
-#include "omnipaxos/shadow_log/proposer.h"  // Programs expect it from this header.
 
 namespace paxoscope::omnipaxos::detail {
 

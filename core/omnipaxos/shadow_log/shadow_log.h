@@ -15,7 +15,6 @@
 #include "omnipaxos/shadow_log/cancellation_rules.h"
 #include "omnipaxos/shadow_log/cleanup.h"
 #include "omnipaxos/shadow_log/own_entries.h"
-#include "omnipaxos/shadow_log/released_names.h"
 #include "storage/stop_sign.h"
 
 namespace paxoscope::omnipaxos {
@@ -32,7 +31,7 @@ namespace paxoscope::omnipaxos {
 /// cancelled one is never decided. Resubmitting it under a new counter therefore cannot decide a proposal
 /// twice.
 template <class T>
-class ShadowLog : public ReleasedShadowLogNames<T> {
+class ShadowLog {
  public:
   /// The default step of the low-water mark.
   static constexpr uint64_t kMarkEvery = 64;
@@ -285,7 +284,6 @@ class ShadowLog : public ReleasedShadowLogNames<T> {
 
   bool resubmits() const { return resubmits_; }
   void set_resubmit(bool resubmit) { resubmits_ = resubmit; }
-  const SwitchSet& switches() const { return rules_.switches; }
   void set_switches(const SwitchSet& switches) {
     rules_.switches = switches;
     observer_.set_rules(rules_);

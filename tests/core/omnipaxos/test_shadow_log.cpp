@@ -180,12 +180,12 @@ TEST_SUITE("counterexamples: the shadow log") {
   TEST_CASE("what settles names the attempt; a cancelled attempt's future ends, or goes on under another attempt") {
     for (const bool resubmit : {false, true}) {
       CAPTURE(resubmit);
-      Proposer<char> proposer(A, 7, resubmit, true);
+      ShadowLog<char> proposer(A, 7, resubmit, true);
       const auto nothing = [](uint64_t, uint64_t, const auto&) {};
       const uint64_t future = proposer.add('x');
-      proposer.offer(ballot(1, B), 1, nothing);
+      proposer.submit_pending(ballot(1, B), 1, nothing);
       CHECK(proposer.counter_of(future) == 1);
-      proposer.sync_decided(ballot(2, C));
+      proposer.on_sync_decided(ballot(2, C));
       std::vector<Settled> cancelled, resolved;
       proposer.take_settled(cancelled);
       REQUIRE(cancelled.size() == 1);
@@ -200,13 +200,13 @@ TEST_SUITE("counterexamples: the shadow log") {
       CHECK(cancelled[0].ends == !resubmit);
       CHECK(proposer.counter_of(future) == (resubmit ? 2 : 0));
       if (!resubmit) continue;
-      proposer.offer(ballot(2, C), 1, nothing);
-      proposer.placed({5, 1, {A, 7, 2, ballot(2, C)}});
+      proposer.submit_pending(ballot(2, C), 1, nothing);
+      proposer.on_appended({5, 1, {A, 7, 2, ballot(2, C)}});
       CHECK(proposer.waiting_at(1) == nullptr);
       REQUIRE(proposer.waiting_at(2) != nullptr);
       CHECK(proposer.waiting_at(2)->future == future);
       CHECK(proposer.waiting_at(2)->index == 5);
-      proposer.decided({5, 1, {A, 7, 2, ballot(2, C)}}, {});
+      proposer.on_decided({5, 1, {A, 7, 2, ballot(2, C)}});
       proposer.take_settled(resolved);
       REQUIRE(resolved.size() == 1);
       CHECK(resolved[0].future == future);
