@@ -80,15 +80,9 @@ struct Note {
   ConfigurationId configuration = 1;  ///< in which its ballots are counted
 };
 
-/// Observer that keeps nothing and costs nothing.
-struct NoNotes {
-  static constexpr bool enabled = false;
-};
-
 /// Observer that keeps the notes since the host last took them. The host takes them after each call.
 class Notes {
  public:
-  static constexpr bool enabled = true;
   static constexpr size_t kMaxNotes = 64;
 
   void add(uint8_t rule, ServerId server, const char* sentence, std::initializer_list<NoteValue> values);

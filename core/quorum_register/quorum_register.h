@@ -17,9 +17,8 @@ namespace paxoscope::quorum_register {
 /// One server, which passes each event to its coordinator or its responder. It holds an independent register
 /// for each key K, whose value is V{} until it is written. Copies belong to one thread.
 ///
-/// StateType is a RegisterState. An Observer that is `enabled` receives the notes through add().
-template <class V, class K = OneKey, class StateType = MemoryValues<RegisterValues<V, K>>,
-          class Observer = NoNotes>
+/// StateType is a RegisterState.
+template <class V, class K = OneKey, class StateType = MemoryValues<RegisterValues<V, K>>>
 class QuorumRegister {
   static_assert(RegisterState<StateType, V, K>);
 
@@ -105,7 +104,7 @@ class QuorumRegister {
   /// Returns an invariant that did not hold, or null.
   const char* broken_fact() const { return responder_.broken_invariant(); }
   /// Returns which rules have acted since the last call.
-  std::vector<Note> take_notes() { return server_.observer.take_notes(); }
+  std::vector<Note> take_notes() { return server_.observer.notes().take(); }
   /// Reports executed pseudo-code lines to `lines`.
   void trace_lines(LineTracer lines) { server_.observer.trace_lines(lines); }
 
@@ -126,7 +125,7 @@ class QuorumRegister {
   }
 
  private:
-  using Server = detail::ServerState<V, K, State, Observer>;
+  using Server = detail::ServerState<V, K, State>;
 
   QuorumRegister(const Config& config, State storage)
       : server_(config, std::move(storage)), responder_(server_) {}

@@ -8,9 +8,10 @@
 #include <variant>
 #include <vector>
 
-#include "quorum_register/explain/observer.h"
+#include "quorum_register/explain/explainer.h"
 #include "quorum_register/messages.h"
 #include "quorum_register/retry_rules.h"
+#include "replica/observer.h"
 #include "storage/outbox.h"
 
 namespace paxoscope::quorum_register::detail {
@@ -19,11 +20,11 @@ namespace paxoscope::quorum_register::detail {
 inline constexpr size_t kMaxWaitingMessages = 4096;
 
 /// Each handler of a role receives this as `server`.
-template <class V, class K, class Storage, class UserObserver>
+template <class V, class K, class Storage>
 struct ServerState {
   Config config;
   RuleSet rules{config.switches};
-  ObserverFor<UserObserver> observer{config};
+  paxoscope::detail::Observer<RuleSet, LineTracer> observer{rules, config.id, config.explain};
   Storage storage;
   /// Persists the incarnation. Queries and Stores wait for it, because a restart that used the same number
   /// again would repeat operation IDs and timestamps (A2).

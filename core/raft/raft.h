@@ -47,16 +47,15 @@ using paxoscope::ProposeError;
 /// It does no I/O. The host passes in messages, time and completed writes, and takes out messages, committed
 /// entries and answered reads. Copies belong to one thread.
 ///
-/// T is the entry type, Log a Sequence<T>, and State a RaftState. An Observer receives notes through add() if
-/// it is `enabled`, and steps through moved() if it has that member, as Steps does.
+/// T is the entry type, Log a Sequence<T>, and State a RaftState.
 ///
 /// A restart needs all four parts of Storage. If State has `stage(const MarkLog&, const SnapshotRef<T>&)`, it
 /// receives the entries' terms and the snapshot before each commit() that changes the log, and must save them
 /// in that write.
-template <class T, class Log = MemorySequence<T>, class State = MemoryRaftState, class Observer = NoNotes>
-class Raft : detail::ServerState<T, Log, State, Observer> {
+template <class T, class Log = MemorySequence<T>, class State = MemoryRaftState>
+class Raft {
   static_assert(Sequence<Log, T> && RaftState<State>);
-  using Server = detail::ServerState<T, Log, State, Observer>;
+  using Server = detail::ServerState<T, Log, State>;
 
  public:
   using Entry = T;
@@ -357,7 +356,6 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
   }
   /// Returns the notes on the rules that have acted since the last call.
   std::vector<Note> take_notes() { return server().observer.take_notes(); }
-  const Observer& observer() const { return server().observer.user(); }
   /// With Config::trace, returns the steps since the server started.
   const std::vector<Step>& steps() const { return server().observer.steps(); }
   /// Reports executed pseudo-code lines to `tracer` from now on. Only the simulator's entry type is traced.
@@ -370,12 +368,10 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
   void trace_overdue_proposal() const { server().observer.report(detail::ProposalOverdue{}); }
 
  private:
-  friend Steps;
-  friend detail::Observer<T, Observer>;
   template <class Owner>
   friend void detail::hash_state(Hasher& hasher, const Owner& raft);
 
-  Raft(const Config& own_config, StorageType own_storage) : Server(own_config, std::move(own_storage)) {
+  Raft(const Config& own_config, StorageType own_storage) : server_(own_config, std::move(own_storage)) {
     server().reset_election_timer();
     const bool is_restart = values().incarnation > 1;
     server().must_replay_log =
@@ -387,8 +383,8 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
       own_promises.inherit(own_promises.stored_ticks());
   }
 
-  Server& server() { return *this; }
-  const Server& server() const { return *this; }
+  Server& server() { return server_; }
+  const Server& server() const { return server_; }
 
   // ---- Figure 2, all servers: terms
 
@@ -716,19 +712,7 @@ class Raft : detail::ServerState<T, Log, State, Observer> {
     PAXO_ASSERT(is_leader() == leader_.has_value() && is_leader() == (leader() == config().id));
   }
 
-  /// Describes the present state as a step, for Config::trace and for Steps.
-  Step step(Move move, const Mark* mark) const {
-    Step result{move, role(), term(), values().vote, commit_index(), log_length()};
-    if (mark != nullptr && mark->membership) {
-      result.from = membership();
-      result.to = mark->membership;
-    }
-    if (move != Move::candidate) return result;
-    result.asked = membership()->voters;
-    for (const ServerId id : membership()->outgoing) result.asked.add(id);
-    return result;
-  }
-
+  Server server_;
   detail::FollowerRole<Server> follower_;
   detail::CandidateRole<Server> candidate_;
   std::optional<detail::LeaderRole<Server>> leader_;

@@ -32,10 +32,10 @@ struct Settled {
 };
 
 /// The template parameters are those of Raft.
-template <class T, class Log = MemorySequence<T>, class State = MemoryRaftState, class Observer = NoNotes>
+template <class T, class Log = MemorySequence<T>, class State = MemoryRaftState>
 class Service {
  public:
-  using Server = Raft<T, Log, State, Observer>;
+  using Server = Raft<T, Log, State>;
   using StorageType = typename Server::StorageType;
   using MessageType = Message<T>;
   static constexpr bool kTalksToItself = false;

@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "base/hash.h"
-#include "base/note_callback.h"
 #include "omnipaxos/config/config.h"
 #include "omnipaxos/election/election_rules.h"
 #include "omnipaxos/election/one_way_links.h"
@@ -57,19 +56,6 @@ class BallotLeaderElection {
   std::optional<Ballot> tick(const Ballot& promised, Notes& notes) {
     timer_.advance(1);
     return timer_.has_expired() ? end_round(promised, notes) : std::nullopt;
-  }
-  /// These two pass each note to a callback instead.
-  template <NoteCallback<Rule> Callback>
-  std::optional<Ballot> end_round(const Ballot& promised, Callback&& note) {
-    Notes notes;
-    const std::optional<Ballot> elected = end_round(promised, notes);
-    forward_notes<Rule>(notes, note);
-    return elected;
-  }
-  template <NoteCallback<Rule> Callback>
-  std::optional<Ballot> tick(const Ballot& promised, Callback&& note) {
-    timer_.advance(1);
-    return timer_.has_expired() ? end_round(promised, note) : std::nullopt;
   }
   /// Lets time pass in which no period ends.
   void skip_ticks(uint32_t ticks) { timer_.advance(ticks); }

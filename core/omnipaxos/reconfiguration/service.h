@@ -20,7 +20,7 @@ namespace paxoscope::omnipaxos {
 inline constexpr const char* kTrimmedLogRefusal =
     "cannot add a member: the log was trimmed without a snapshot, so a new member could never catch up";
 
-/// `Service<T, State>`, or `Service<T, Log, State, Observer>` with a custom Sequence.
+/// `Service<T, State>`, or `Service<T, Log, State>` with a custom Sequence.
 template <class T, class Log = MemoryState, class... Rest>
 class Service;
 
@@ -674,15 +674,13 @@ class Service<T, State> {
 
 template <class T, class Log, class... Rest>
 class Service : public Service<T, typename detail::LongForm<T, Log, Rest...>::StateType> {
-  using Form = detail::LongForm<T, Log, Rest...>;
-  using Base = Service<T, typename Form::StateType>;
+  using Base = Service<T, typename detail::LongForm<T, Log, Rest...>::StateType>;
 
  public:
   Service(Base server) : Base(std::move(server)) {}
   static Result<Service> with(const Config& config, bool member, typename Base::StorageType storage,
                               const Options& options = {}) {
-    return detail::as_subclass<Service>(
-        Base::with(Form::with_observer(config), member, std::move(storage), options));
+    return detail::as_subclass<Service>(Base::with(config, member, std::move(storage), options));
   }
 };
 

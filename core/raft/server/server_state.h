@@ -12,26 +12,16 @@
 #include "raft/state/read_state.h"
 #include "storage/outbox.h"
 
-namespace paxoscope::raft {
-
-template <class T, class Log, class State, class Observer>
-class Raft;
-
-}  // namespace paxoscope::raft
-
 namespace paxoscope::raft::detail {
 
 /// Each handler of a role receives this as `server`. All times are ticks since the server started.
-///
-/// It is Raft's base class only so that an application's observer can be shown the whole server at each step.
-template <class T, class Log, class State, class User>
+template <class T, class Log, class State>
 struct ServerState {
   using Entry = T;
-  using RaftType = Raft<T, Log, State, User>;
 
   Config config;
   RuleSet rules{config.switches, config.optimizations};
-  Observer<T, User> observer{config};
+  Observer<T> observer{config};
   LeasePromises promises;
   DurableLog<T, Log, State> log;
   Outbox<Message<T>, 1024> outbox = {};
@@ -87,6 +77,19 @@ struct ServerState {
   [[nodiscard]] bool hears_leader() const {
     if (role == Role::leader || now < promises.inherited_until() || is_bound_by_lease()) return true;
     return role == Role::follower && leader != 0 && now - leader_heard_at < config.election_ticks;
+  }
+
+  /// Describes the present state as a step of Config::trace. `mark` is that of an entry about to be appended.
+  [[nodiscard]] Step step(Move move, const Mark* mark) const {
+    Step result{move, role, term(), log.values().vote, log.commit_index(), log.length()};
+    if (mark != nullptr && mark->membership) {
+      result.from = log.membership();
+      result.to = mark->membership;
+    }
+    if (move != Move::candidate) return result;
+    result.asked = membership().voters;
+    for (const ServerId id : membership().outgoing) result.asked.add(id);
+    return result;
   }
 
   // ---- The log

@@ -1,8 +1,6 @@
 // The steps of a server's state, in order: for traces, which notes are too coarse for.
 #pragma once
 
-#include <vector>
-
 #include "raft/log/marks.h"
 
 namespace paxoscope::raft {
@@ -21,22 +19,6 @@ struct Step {
   LogIndex log = 0;
   MembershipRef from = {}, to = {};  ///< of an entry that changes the membership
   Servers asked = {};                ///< by a candidate: whoever else votes
-};
-
-/// An observer for Raft's fourth template parameter that records every step, as Config::trace does.
-class Steps {
- public:
-  static constexpr bool enabled = false;  ///< It takes no notes.
-
-  template <class Server>
-  void moved(Move move, const Server& server, const Mark* mark) {
-    steps_.push_back(server.step(move, mark));
-  }
-  /// The steps since the server was started.
-  const std::vector<Step>& steps() const { return steps_; }
-
- private:
-  std::vector<Step> steps_;
 };
 
 }  // namespace paxoscope::raft
