@@ -9,12 +9,6 @@ namespace paxoscope {
 
 enum class CheckId : uint8_t;  // check/checker.h
 
-/// Returns whether the protocol solves atomic commit rather than consensus. Code that serves every protocol
-/// should ask kind_of() for the property that it needs instead.
-inline bool is_atomic_commit(const ProtocolInfo& protocol) {
-  return &kind_of(protocol) == &kAtomicCommitKind;
-}
-
 /// Returns whether the protocol's kind lists the invariant, and its traits do not exclude it.
 bool invariant_applies(CheckId id, const ProtocolInfo& protocol);
 

@@ -7,7 +7,7 @@
 namespace paxoscope {
 namespace {
 
-/// Programs written before there were kinds, and traces of unknown protocols, give only these traits.
+/// A protocol that names no kind, or a trace of an unknown protocol, gives only these traits.
 const ProtocolKind& kind_from_traits(bool has_log, bool decides_one_value, bool is_signed) {
   if (is_signed) return kByzantineLogKind;
   if (!has_log) return kRegisterKind;

@@ -27,11 +27,7 @@ class MultiPaxos {
   using Request = PendingRequest<T>;
   /// A server also sends messages to itself, which the host must deliver.
   static constexpr bool kTalksToItself = true;
-  static constexpr size_t kWindow = detail::kMaxOpenSlots;
   static constexpr size_t kMostRequests = detail::kMaxRequests;
-  static constexpr bool kSizedEntries = detail::Learner<T>::kHasSizedEntries;
-  static constexpr size_t kMaxLearntBytes = detail::Learner<T>::kMaxBytes;
-  static constexpr LogIndex kMostLearnt = detail::Learner<T>::kMaxEntries;
 
   /// Starts or restarts a server with the contents of its stable storage.
   MultiPaxos(const Config& config, Storage<T> storage)

@@ -262,6 +262,5 @@ extern template class BasicMultiPaxosDurable<Payload>;
 extern template class BasicMultiPaxosReplica<Payload>;
 extern template class BasicMultiPaxosProtocol<Payload>;
 
-using MultiPaxosProtocol = BasicMultiPaxosProtocol<Command>;
 
 }  // namespace paxoscope

@@ -61,7 +61,6 @@ class Raft {
   using Entry = T;
   using StorageType = Storage<StorageArgument<Log>, State>;
   using MessageType = Message<T>;
-  static constexpr uint32_t kMaxHops = detail::kMaxHops;
 
   /// Starts a server. If `storage` has been used before, this is a restart. Fails if the configuration is
   /// invalid, or if the parts of the storage do not belong together.
@@ -670,7 +669,7 @@ class Raft {
   // ---- Requests that wait
 
   void handle_forward(const Forward<T>& forward) {
-    if (forward.hops >= kMaxHops) return;
+    if (forward.hops >= detail::kMaxHops) return;
     server().observer.report(detail::ProposalRouted{role(), leader()});
     proposals_.add_forwarded(server(), forward);
   }

@@ -16,8 +16,6 @@ class Server {
  public:
   static constexpr bool kTalksToItself = false;
   static constexpr size_t kMaxRequests = ClientRequests::kMaxPending;
-  /// A forwarded request's outcome is unknown if no Prepare for it arrives within this many timeouts.
-  static constexpr uint32_t kForwardTimeouts = ClientRequests::kForwardTimeouts;
 
   Server(const Config& config, Storage storage);
 

@@ -5,10 +5,6 @@
 
 namespace paxoscope {
 
-std::string hand_over_text(const ElectionView& election) {
-  return hand_over_summary({}, election);
-}
-
 std::string hand_over_summary(const std::vector<std::string>& names, const ElectionView& election) {
   const std::string promised = ballot_name(names, election.promised);
   switch (election.hand_over) {

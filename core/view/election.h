@@ -41,7 +41,4 @@ struct ElectionView {
   std::vector<HeartbeatReplyView> open_round;  ///< The replies of the open round so far, by sender.
 };
 
-/// Describes the hand-over in a few words: "follows 2·E".
-std::string hand_over_text(const ElectionView& election);
-
 }  // namespace paxoscope

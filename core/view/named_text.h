@@ -30,9 +30,9 @@ std::string listed_names(const std::vector<std::string>& names, ServerSet server
 
 /// Returns "S2#3". It is shadow_name() with names.
 std::string shadow_entry_name(const std::vector<std::string>& names, const ShadowEntry& entry);
-/// Returns "S2#3 · 1·S1". It is shadow_label() with names.
+/// Returns "S2#3 · 1·S1", or only the name while the entry has no ballot.
 std::string shadow_entry_label(const std::vector<std::string>& names, const ShadowEntry& entry);
-/// Returns "follows 2·S2". It is hand_over_text() with names.
+/// Describes the hand-over in a few words: "follows 2·S2".
 std::string hand_over_summary(const std::vector<std::string>& names, const ElectionView& election);
 /// Returns what render_note() does, with names.
 NoteView render_named_note(const std::vector<std::string>& names, const Note& note,

@@ -19,10 +19,6 @@ std::string shadow_name(const ShadowEntry& entry) {
   return shadow_entry_name({}, entry);
 }
 
-std::string shadow_label(const ShadowEntry& entry) {
-  return shadow_entry_label({}, entry);
-}
-
 std::string_view stage_name(LifeStageKind kind) {
   switch (kind) {
     case LifeStageKind::pending:

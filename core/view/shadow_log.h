@@ -27,8 +27,6 @@ struct ShadowEntry {
 
 /// Returns "D#4", or "D.2#4" from the second incarnation on.
 std::string shadow_name(const ShadowEntry& entry);
-/// Returns "D#4 · 1·A", or only the name while the entry has no ballot.
-std::string shadow_label(const ShadowEntry& entry);
 
 /// An unsettled shadow entry that is not in its proposer's log, and so has no index.
 struct PendingEntry {

@@ -10,21 +10,6 @@
 
 namespace paxoscope {
 
-Field& show_variable(ServerView& view, std::string name, std::string variable, FieldValue value,
-                     bool durable) {
-  view.show(std::move(name), std::move(value), durable);
-  view.fields.back().variable = std::move(variable);
-  return view.fields.back();
-}
-
-Field& show_detail(ServerView& view, const std::string& variable, FieldValue value) {
-  return add_detail(view, {}, variable, std::move(value));
-}
-
-void show_element(ServerView& view, const std::string& variable, ServerId peer, FieldValue value) {
-  add_peer_detail(view, {}, variable, peer, std::move(value));
-}
-
 void show_role(ServerView& view) {
   add_field(view, {field_id::kRole, "Role", "role"}, text_value(view.role_text));
 }

@@ -10,14 +10,6 @@ namespace paxoscope {
 /// The label of the detail whose ID is field_id::kLog. The inspector draws it from ServerView::cells.
 inline constexpr char kLogField[] = "Log entries";
 
-/// These three add a field without an ID, so its name serves as one. view/fields.h has the forms with an ID.
-/// Adds a field, as ServerView::show() does, that the paper calls `variable`. Returns the field.
-Field& show_variable(ServerView& view, std::string name, std::string variable, FieldValue value,
-                     bool durable = false);
-/// Adds a volatile variable to ServerView::details. Returns it.
-Field& show_detail(ServerView& view, const std::string& variable, FieldValue value);
-/// Adds `variable[peer]`, an element of a leader's array, to ServerView::details.
-void show_element(ServerView& view, const std::string& variable, ServerId peer, FieldValue value);
 /// Adds the role as a field, with ServerView::role_text as its value.
 void show_role(ServerView& view);
 /// Describes the role of a server that is down.

@@ -28,7 +28,6 @@ class Vr {
   using Waiting = WaitingRequest;
   /// A replica also sends messages to itself, which the host must deliver.
   static constexpr bool kTalksToItself = true;
-  static constexpr size_t kMostRequests = detail::kMaxRequests;
 
   /// Starts or restarts a replica with the contents of its storage.
   Vr(const Config& config, Storage storage);

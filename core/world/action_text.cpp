@@ -38,12 +38,6 @@ std::string letter(ServerId id) {
   return std::string(1, static_cast<char>('A' + id - 1));
 }
 
-std::string members_text(ServerSet set) {
-  std::string text;
-  for (ServerId id : servers_in(set)) append_item(text, ",", letter(id));
-  return text;
-}
-
 std::string groups_text(const std::vector<ServerSet>& groups) { return groups_text(groups, {}); }
 
 template <class Name>

@@ -19,8 +19,6 @@ Result<void> check_command(std::string_view text);
 
 /// "A" for 1; "A'" for its twin and "k1" for a client.
 std::string letter(ServerId id);
-/// "A,B,C"
-std::string members_text(ServerSet set);
 /// "A,B|C,D"
 std::string groups_text(const std::vector<ServerSet>& groups);
 /// Returns "A,B|A',C". `twins` holds the twins of each group, or is empty.

@@ -42,10 +42,8 @@ class Traitors;        // world/traitors.h
 /// value to the next.
 class World {
  public:
-  static constexpr size_t kMaxFlights = SimNetwork::kMaxFlights;
   static constexpr TimeUs kTickUs = SimHosts::kTickUs;
   static constexpr TimeUs kRetryUs = SimClients::kRetryUs;
-  static constexpr uint32_t kMostTries = SimClients::kMaxAttempts;
 
   using Flight = SimFlight;
   using Link = SimLink;

@@ -43,13 +43,11 @@ constexpr const char* kMayNameProtocols[] = {
     // The name of a kind of question, in links and on the command line.
     "scenarios/teaching/solve/solve.h",
     // Defaults.
-    "core/default_protocols.h", "ui/screens/home/demo.cpp",
-    // A released function.
-    "core/check/atomic_commit.h"};
+    "core/default_protocols.h", "ui/screens/home/demo.cpp"};
 
 /// Returns the pieces of source text that single out a protocol.
 std::set<std::string> forbidden_texts() {
-  std::set<std::string> texts = {"has_rule(\"", "has_switch(\"", "is_atomic_commit("};
+  std::set<std::string> texts = {"has_rule(\"", "has_switch(\""};
   for (const Protocol<Command>* protocol : protocols()) {
     const ProtocolInfo& info = protocol->info();
     std::vector<std::string> names = {info.id};
@@ -126,9 +124,8 @@ std::set<std::string> traits_of_one_protocol(const std::vector<const ProtocolInf
 
 TEST_CASE("the search for protocols' names finds them in code, and not in comments") {
   const std::set<std::string> texts = forbidden_texts();
-  for (const char* line :
-       {"if (seen.protocol == \"2pc\") return;", "return note.rule != \"B1\";", "if (id === 'raft') {",
-        "rotates = epoch == \"view\";", "if (is_atomic_commit(info)) return;"})
+  for (const char* line : {"if (seen.protocol == \"2pc\") return;", "return note.rule != \"B1\";",
+                           "if (id === 'raft') {", "rotates = epoch == \"view\";"})
     CHECK_MESSAGE(!forbidden_text_in(line, texts).empty(), line);
   CHECK(forbidden_text_in("std::string protocol;  ///< \"omnipaxos\"", texts).empty());
   CHECK(forbidden_text_in("title = \"draft\";", texts).empty());

@@ -69,19 +69,18 @@ TEST_SUITE("protocol kinds") {
       CHECK(info_of(id).kind == &kReplicatedLogKind);
     CHECK(info_of("paxos").kind == &kSingleValueKind);
     CHECK(info_of("register-local").kind == &kRegisterKind);
-    CHECK(is_atomic_commit(info_of("2pc")));
   }
 
   TEST_CASE("a protocol that names no kind gets it from its traits, with the same invariants as ever") {
     for (const char* id : {"omnipaxos", "raft", "vr-diskless", "paxos", "register"}) {
       CAPTURE(id);
-      ProtocolInfo released = info_of(id);
-      released.kind = nullptr;
-      released.further_invariants = {};
-      CHECK(&kind_of(released) == info_of(id).kind);
+      ProtocolInfo kindless = info_of(id);
+      kindless.kind = nullptr;
+      kindless.further_invariants = {};
+      CHECK(&kind_of(kindless) == info_of(id).kind);
       for (size_t i = 0; i < kCheckCount; ++i)
-        CHECK(invariant_applies(static_cast<CheckId>(i), released) ==
-              (applies(static_cast<CheckId>(i), released.traits) &&
+        CHECK(invariant_applies(static_cast<CheckId>(i), kindless) ==
+              (applies(static_cast<CheckId>(i), kindless.traits) &&
                !is_early_warning(check_info(static_cast<CheckId>(i)).id)));
     }
   }

@@ -44,10 +44,6 @@ inline std::string named_pending_status(const std::vector<std::string>& names, S
   return concat(tag < promised ? "sent to old leader " : "forwarded to leader ",
                 server_name(names, tag.server));
 }
-inline std::string pending_status(ServerId proposer, const Ballot& tag, const Ballot& promised,
-                                  const Route& route) {
-  return named_pending_status({}, proposer, tag, promised, route);
-}
 
 /// Describes the election, without the hand-over.
 inline ElectionView describe_election(const BallotLeaderElection& election, const Config& config) {

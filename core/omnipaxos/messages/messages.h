@@ -144,7 +144,7 @@ struct Forward {
 };
 
 /// "Your tag is older than my ballot": only stops the sending (F1). If `promised` equals `tag`, it means "my log is
-/// trimmed, so this ballot appends no stop-sign that adds members" (C10). Servers of 0.2.0 ignore that form.
+/// trimmed, so this ballot appends no stop-sign that adds members" (C10).
 struct Rejected {
   Ballot tag;
   Ballot promised;

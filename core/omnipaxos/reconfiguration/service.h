@@ -150,8 +150,7 @@ class Service<T, State> {
                                                             std::string metadata = {}) {
     return propose_stop(placeholder, named_leader, {0, members, {}, std::move(metadata)});
   }
-  /// Does the same with flexible quorums, or with metadata that every member keeps. All members must run
-  /// 0.4.0 or later.
+  /// Does the same with flexible quorums, or with metadata that every member keeps.
   Result<uint64_t, ProposeError<T>> propose_configuration(const T& placeholder, ServerSet members,
                                                           ServerId named_leader,
                                                           ConfigurationOptions options) {
@@ -233,7 +232,6 @@ class Service<T, State> {
   bool is_leader() const { return instance_ && instance_->is_leader(); }
   /// Returns the shadow log.
   const ShadowLog<T>& proposer() const { return instance_ ? instance_->proposer() : idle_->shadow_log; }
-  uint32_t service_elapsed_ticks() const { return elapsed_; }
   const Config& config() const { return config_; }
   const char* broken_fact() const { return instance_ ? instance_->paxos().broken_fact() : nullptr; }
 

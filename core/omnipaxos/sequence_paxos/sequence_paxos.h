@@ -44,11 +44,6 @@ class SequencePaxos {
  public:
   using StorageType = StorageFor<T, State>;
   using Outbox = std::vector<Message<T>>;
-  static constexpr uint32_t kMaxEntriesPerMessage = detail::kMaxEntriesPerMessage;
-  static constexpr LogIndex kWindow = detail::kMaxEntriesInFlight;
-  static constexpr size_t kMaxBufferedForwards = detail::kMaxBufferedForwards;
-  static constexpr uint32_t kMaxReportedRuns = detail::kMaxReportedRuns;
-  static constexpr uint32_t kGuestPeriods = detail::kGuestPeriods;
 
   // ---- Starting
 
@@ -308,7 +303,6 @@ class SequencePaxos {
   }
   /// Returns the notes on the rules that have acted, if Config::explain is set.
   Notes& notes() { return server_.observer.notes(); }
-  Notes& observer() { return notes(); }
   /// Keeps notes from now on, whatever Config::explain says.
   void keep_notes() { server_.observer.keep_notes(); }
   /// Reports executed pseudo-code lines to `lines`, in place of Config::lines.

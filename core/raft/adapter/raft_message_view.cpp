@@ -205,8 +205,6 @@ std::string entry_label(const raft::Mark& mark, std::string_view label) {
   return std::string(label);
 }
 
-std::string membership_label(const raft::Membership& membership) { return named_membership({}, membership); }
-
 std::string named_membership(const std::vector<std::string>& names, const raft::Membership& membership) {
   std::string text = name_list(names, membership.outgoing, " ");
   if (membership.joint()) text += " → ";

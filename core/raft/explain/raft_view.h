@@ -14,8 +14,6 @@ inline Epoch term_epoch(raft::Term term, ServerId owner) { return term == 0 ? Ep
 /// What an entry with this label is called, be it a command or something else.
 std::string entry_label(const raft::Mark& mark, std::string_view label);
 /// "A B C", and while it is joint "A B → A C".
-std::string membership_label(const raft::Membership& membership);
-/// Returns the same with the servers' names.
 std::string named_membership(const std::vector<std::string>& names, const raft::Membership& membership);
 /// Ties an entry of the log to views: a command's identity, or one of its own.
 template <class T>

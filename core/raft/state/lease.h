@@ -23,9 +23,7 @@ constexpr uint32_t usable_ticks(const LeasePromise& promise) {
 /// The `round` field of a heartbeat and of its reply.
 ///
 /// Without leases the field is the round number. A leader that uses leases sets the top bit and sends the
-/// low 32 bits of the round; the follower writes its promise into the bits between them. A follower of
-/// version 0.1.0 or earlier echoes the field unchanged, which reads as no promise, and a leader of those
-/// versions never asks for one. Mixed clusters therefore need no other message format.
+/// low 32 bits of the round; the follower writes its promise into the bits between them.
 class RoundField {
  public:
   explicit constexpr RoundField(uint64_t bits) : bits_(bits) {}

@@ -6,6 +6,7 @@
 #include "tests/core/world_bench.h"
 #include "tests/effort.h"
 #include "view/lookup.h"
+#include "view/named_text.h"
 #include "world/describe.h"
 
 namespace test_observed {
@@ -186,7 +187,7 @@ TEST_SUITE("observing OmniPaxos") {
     run.run_for(10);
     const FutureLife life = run.life(0);
     REQUIRE(life.attempts.size() == 1);
-    CHECK(shadow_label(life.attempts[0].entry) == "B#1 · 1·A");
+    CHECK(shadow_entry_label({}, life.attempts[0].entry) == "B#1 · 1·A");
     CHECK(titles_of(life.attempts[0]) == "Pending, Accepted at 1, Overwritten, Pending again, Cancelled");
     CHECK(life.certain);
     CHECK(life.rule == "F5");

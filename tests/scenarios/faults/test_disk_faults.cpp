@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "check/atomic_commit.h"
+#include "kinds/kinds.h"
 #include "protocols.h"
 #include "tests/effort.h"
 #include "tests/scenarios/faults/scripted_run.h"
@@ -21,8 +21,8 @@ std::vector<std::string> log_protocols(bool with_disks_only) {
   std::vector<std::string> ids;
   for (const Protocol<Command>* protocol : protocols()) {
     const ProtocolTraits& traits = protocol->info().traits;
-    if (is_atomic_commit(protocol->info())) continue;  // It needs every server, not a majority.
-    if (traits.signs_messages) continue;               // Its quorums are larger than a majority.
+    if (&kind_of(protocol->info()) == &kAtomicCommitKind) continue;  // It needs every server, not a majority.
+    if (traits.signs_messages) continue;  // Its quorums are larger than a majority.
     if (traits.has_log && !traits.decides_one_value && (traits.keeps_disks || !with_disks_only))
       ids.emplace_back(protocol->info().id);
   }

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "check/atomic_commit.h"
+#include "kinds/kinds.h"
 #include "protocols.h"
 #include "scenarios/engine/file/warnings.h"
 #include "tests/scenarios/faults/scripted_run.h"
@@ -100,7 +100,7 @@ TEST_CASE("warnings: a scenario that a protocol obeys in full has none") {
   const std::string toml = "duration = \"1s\"\n[cluster]\nwrite_quorum = 2\n" + step_at("1ms", {"crash A"});
   for (const Protocol<Command>* protocol : protocols()) {
     // Atomic commit has no quorums, so it cannot obey write_quorum.
-    const size_t expected = is_atomic_commit(protocol->info()) ? 1 : 0;
+    const size_t expected = &kind_of(protocol->info()) == &kAtomicCommitKind ? 1 : 0;
     CHECK(warnings_for(toml, protocol->info().id).size() == expected);
   }
 }

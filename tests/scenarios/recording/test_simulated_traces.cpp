@@ -17,6 +17,7 @@
 #include "tests/places.h"
 #include "tests/required.h"
 #include "tests/scenarios/recording/traces.h"
+#include "view/named_text.h"
 
 namespace paxoscope::trace_tests {
 namespace {
@@ -82,7 +83,7 @@ std::string details_text(const Observation& seen) {
     if (server.election)
       text += concat(server.id, " in c", server.configuration, " round ", server.election->round, " ",
                      epoch_label(server.election->ballot), " heard ", server.election->last_round.size(), " ",
-                     hand_over_text(*server.election), "\n");
+                     hand_over_summary({}, *server.election), "\n");
   return text;
 }
 
