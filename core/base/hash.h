@@ -13,18 +13,23 @@ namespace paxoscope {
 /// Accumulates 64-bit words. Order matters. Not cryptographic.
 class Hasher {
  public:
-  /// For those who ask what can follow, whenever it may be: it leaves out what add_clock is given.
+  /// Returns the model checker's hasher, which leaves out what add_clock() is given.
   static Hasher timeless() {
     Hasher hasher;
     hasher.timeless_ = true;
     return hasher;
   }
-  /// A time, a count of ticks, or a random number: what only says when something happens.
-  void add_clock(uint64_t value) {
-    if (!timeless_) add(value);
+  /// Adds values that only say when something happens: times, random timeouts and the numbers of disk writes. In the model
+  /// checker no time passes, a timer fires at any moment and writes complete at once, so they make no difference there.
+  template <class... Values>
+  void add_clock(const Values&... values) {
+    if (!timeless_) add(values...);
   }
-  bool is_timeless() const { return timeless_; }
-  /// In this order: numbers, texts, what has `add_to`, and pointers to such things; a null one counts as 0.
+  /// Adds nothing. In PAXO_HASH_MEMBERS it lists the members that are no state, or that the function hashes
+  /// in its own way.
+  template <class... Values>
+  void skip(const Values&...) {}
+  /// Adds numbers, texts, what has `add_to` or `add_to_hash`, and pointers, optionals, pairs and ordered containers of these.
   template <class... Values>
   void add(const Values&... values) {
     (add_one(values), ...);
@@ -41,16 +46,28 @@ class Hasher {
  private:
   template <class Value>
   void add_one(const Value& value) {
-    if constexpr (std::is_convertible_v<Value, std::string_view>)
+    if constexpr (std::is_convertible_v<Value, std::string_view>) {
       add_text(value);
-    else if constexpr (requires { value->add_to(*this); })
-      value ? value->add_to(*this) : add_word(0);
-    else if constexpr (requires { value.add_to(*this); })
-      value.add_to(*this);
-    else if constexpr (std::is_class_v<Value>)
-      add_to_hash(*this, value);  // a free function beside the type
-    else
+    } else if constexpr (!std::is_class_v<Value> && !std::is_pointer_v<Value>) {
       add_word(static_cast<uint64_t>(value));
+    } else if constexpr (requires { value->add_to(*this); }) {
+      add_word(value ? 1 : 0);
+      if (value) value->add_to(*this);
+    } else if constexpr (requires { value.add_to(*this); }) {
+      value.add_to(*this);
+    } else if constexpr (requires { add_to_hash(*this, value); }) {
+      add_to_hash(*this, value);  // a free function beside the type
+    } else if constexpr (requires { *value; }) {
+      add_word(value ? 1 : 0);
+      if (value) add_one(*value);
+    } else if constexpr (requires { value.second; }) {
+      add(value.first, value.second);
+    } else {
+      static_assert(requires { value.begin(); }, "Paxoscope cannot hash this type. Give it add_to(), add_to_hash() or fields().");
+      static_assert(!requires { typename Value::hasher; }, "The order of a hash table depends on the platform.");
+      add_word(value.size());
+      for (const auto& element : value) add_one(element);
+    }
   }
   void add_word(uint64_t value) {
     state_ ^= value;

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "base/hash_members.h"
 #include "multipaxos/rules.h"
 #include "replica/rule_set.h"
 
@@ -48,6 +49,8 @@ struct Leadership {
   Ballot leader_ballot;  ///< The highest ballot whose owner it has heard of.
 
   [[nodiscard]] bool leads() const { return role == Role::leader; }
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(role, ballot, leader_ballot)); }
 };
 
 }  // namespace detail

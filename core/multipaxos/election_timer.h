@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "base/hash_members.h"
 #include "multipaxos/progress_rules.h"
 #include "replica/late_reply_backoff.h"
 
@@ -73,9 +74,14 @@ class ElectionTimer {
   }
   void forget_overtaking() { overtaken_at_ = kNoDeadline; }
 
- private:
-  friend struct StateHash;
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher,
+                      add_clock(deadline_, backoff_, suspected_, suspected_at_, heard_late_, led_,
+                                decided_before_ballot_, overtaken_at_),
+                      skip(election_ticks_));
+  }
 
+ private:
   uint32_t election_ticks_;
   uint64_t deadline_ = 0;
   LateReplyBackoff backoff_;

@@ -6,9 +6,11 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "multipaxos/acceptor.h"
 #include "multipaxos/learner.h"
 #include "multipaxos/progress_rules.h"
+#include "replica/codec.h"
 
 namespace paxoscope::multipaxos::detail {
 
@@ -90,12 +92,14 @@ class Leader {
     }
   }
 
- private:
-  friend struct StateHash;
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(proposals_, queue_)); }
 
+ private:
   struct OpenSlot {
     ServerSet accepted_by = 0;
     uint64_t sent_at = 0;
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(accepted_by, sent_at)); }
   };
 
   /// Slots are chosen in any order (S5), but decided in order (M3). The leader takes each value from its own

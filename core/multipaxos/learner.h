@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "multipaxos/acceptor.h"
 #include "multipaxos/requests.h"
 
@@ -107,9 +108,9 @@ class Learner {
     requests.finish_reads(server.decided());
   }
 
- private:
-  friend struct StateHash;
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(next_fetch_at_)); }
 
+ private:
   void fetch(ServerState<T>& server, ServerId from) {
     next_fetch_at_ = server.now + server.config.resend_ticks;
     server.send(from, Learn{server.decided() + 1});

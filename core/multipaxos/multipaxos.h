@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "multipaxos/acceptor.h"
 #include "multipaxos/election_timer.h"
 #include "multipaxos/leader.h"
@@ -15,7 +16,6 @@
 #include "multipaxos/reads.h"
 #include "multipaxos/recovery.h"
 #include "multipaxos/requests.h"
-#include "multipaxos/state_hash.h"
 
 namespace paxoscope::multipaxos {
 
@@ -106,11 +106,12 @@ class MultiPaxos {
   std::vector<Note> take_notes() { return server_.observer.notes().take(); }
   /// Reports executed pseudo-code lines to `tracer` from here on.
   void trace_lines(LineTracer tracer) { server_.observer.trace_lines(tracer); }
-  void add_to(Hasher& hasher) const { detail::StateHash::add(hasher, *this); }
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(server_, requests_, recovery_, leader_, learner_, reads_),
+                      add_clock(timer_, heartbeat_at_));
+  }
 
  private:
-  friend struct detail::StateHash;
-
   void receive(ServerId from, const Prepare& m) { detail::handle_prepare(server_, from, m); }
   void receive(ServerId from, const Promise<T>& promise);
   void receive(ServerId, const Forward<T>& m) { leader_.handle_forward(server_, m); }

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "multipaxos/safety_rules.h"
 #include "multipaxos/server_state.h"
 
@@ -56,14 +57,16 @@ class Reads {
     });
   }
 
- private:
-  friend struct StateHash;
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(waiting_, round_, confirmed_)); }
 
+ private:
   struct WaitingRead {
     ServerId from = 0;
     Origin name;
     LogIndex index = 0;  ///< The last slot that it must see.
     uint64_t round = 0;  ///< The first round that began after it arrived.
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(from, name, index, round)); }
   };
 
   std::vector<WaitingRead> waiting_;

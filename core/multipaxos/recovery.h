@@ -6,8 +6,10 @@
 #include <cstdint>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "multipaxos/leader.h"
 #include "multipaxos/safety_rules.h"
+#include "replica/codec.h"
 
 namespace paxoscope::multipaxos::detail {
 
@@ -72,9 +74,11 @@ class Recovery {
     highest_.clear();
   }
 
- private:
-  friend struct StateHash;
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(promised_by_, first_slot_, highest_, inherited_));
+  }
 
+ private:
   ServerSet promised_by_ = 0;
   LogIndex first_slot_ = 1;
   std::vector<Slot<T>> highest_;  ///< From `first_slot_` on. A slot that no Promise reports is empty.

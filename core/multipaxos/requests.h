@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "base/result.h"
 #include "multipaxos/server_state.h"
 #include "replica/replica.h"
@@ -26,6 +27,10 @@ struct PendingRequest {
   uint64_t sent_at = 0;
   ServerId offered_to = 0;
   std::optional<LogIndex> readable = {};  ///< A read is answered once this slot is decided.
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(number, reads, value, sent_at, offered_to, readable));
+  }
 };
 
 namespace detail {
@@ -114,8 +119,11 @@ class Requests {
     });
   }
 
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(next_number_, pending_), skip(results_));
+  }
+
  private:
-  friend struct StateHash;
   static constexpr uint32_t kResendsToGiveUp = 20;
   /// This write makes the incarnation durable, so that no later start of this server can repeat an Origin.
   static constexpr uint64_t kIncarnationWrite = 1;

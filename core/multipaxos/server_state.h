@@ -6,9 +6,11 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "multipaxos/config.h"
 #include "multipaxos/explain/explainer.h"
 #include "multipaxos/messages.h"
+#include "replica/codec.h"
 #include "replica/observer.h"
 #include "storage/outbox.h"
 
@@ -66,6 +68,13 @@ struct ServerState {
   void flush(std::vector<Message<T>>& out) {
     if (std::exchange(has_open_write, false)) storage.state.commit();
     outbox.release(out, [&](const Message<T>&) { return storage.state.durable(); });
+  }
+
+  void add_to(Hasher& hasher) const {
+    // Durable::add_to() hashes the storage.
+    PAXO_HASH_MEMBERS(hasher, add(has_open_write, own, outbox), add_clock(now, resend_at, ballot_write),
+                      skip(config, rules, observer, storage));
+    hasher.add_clock(storage.state.written(), storage.state.durable());
   }
 };
 

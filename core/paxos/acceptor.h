@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 
+#include "base/hash_members.h"
 #include "paxos/server_state.h"
 
 namespace paxoscope::paxos::detail {
@@ -19,9 +20,9 @@ class Acceptor {
   /// Phase 2b.
   void handle_accept(ServerState& server, ServerId proposer, const Accept& accept);
 
- private:
-  friend struct StateHash;
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(rejections_)); }
 
+ private:
   static void store_proposal(ServerState& server, const Accept& accept);
   void reject(ServerState& server, ServerId proposer, Ballot ballot);
   uint8_t& rejections_of(ServerId proposer) { return rejections_[proposer - 1]; }

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "paxos/safety_rules.h"
 #include "paxos/server_state.h"
 
@@ -26,9 +27,11 @@ class Learner {
   /// Returns when tick() next has something to do, or kNoDeadline.
   [[nodiscard]] uint64_t deadline(const ServerState& server) const;
 
- private:
-  friend struct StateHash;
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(tallies_, has_seen_conflict_), add_clock(query_at_));
+  }
 
+ private:
   /// Beyond this many, the lowest ballot is forgotten. That can only delay learning.
   static constexpr size_t kMaxTallies = 16;
 
@@ -37,6 +40,8 @@ class Learner {
     Ballot ballot;
     Command value;
     ServerSet acceptors = 0;
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(ballot, value, acceptors)); }
   };
 
   Acceptances record_acceptance(ServerId acceptor, const Accepted& accepted);

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "paxos/acceptor.h"
 #include "paxos/config.h"
 #include "paxos/learner.h"
@@ -76,7 +77,11 @@ class Paxos {
   std::vector<Note> take_notes() { return server_.observer.notes().take(); }
   /// Reports executed pseudo-code lines to `tracer` from here on.
   void trace_lines(LineTracer tracer);
-  void add_to(Hasher& hasher) const;
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(server_, acceptor_, proposer_, learner_));
+    // Without retransmission, a random wait also decides how many rounds a refused proposer skips.
+    if (!server_.rules.has(Optimization::ballot_retransmission)) hasher.add(proposer_.timer().peek_random());
+  }
 
  private:
   void receive(ServerId from, const Prepare& prepare);

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "base/result.h"
 #include "paxos/request_queue.h"
 #include "paxos/retry_timer.h"
@@ -49,14 +50,18 @@ class Proposer {
   [[nodiscard]] uint64_t deadline(const ServerState& server) const;
 
   [[nodiscard]] Phase phase() const { return phase_; }
+  [[nodiscard]] const RetryTimer& timer() const { return timer_; }
   [[nodiscard]] const Ballot& ballot() const { return ballot_; }
   [[nodiscard]] ServerSet replied() const { return replied_; }
   [[nodiscard]] const std::vector<QueuedRequest>& requests() const { return requests_.waiting(); }
   void move_results_to(std::vector<News<Command>>& out) { requests_.move_results_to(out); }
 
- private:
-  friend struct StateHash;
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(phase_, ballot_, replied_, highest_reported_, value_, is_value_reported_,
+                                  highest_round_, requested_round_, requests_, timer_));
+  }
 
+ private:
   void start_phase_one(ServerState& server);
   std::optional<Command> start_phase_two(ServerState& server);
   void send_to_silent_acceptors(ServerState& server);

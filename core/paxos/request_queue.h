@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "replica/command.h"
 #include "replica/replica.h"
 
@@ -15,6 +16,8 @@ struct QueuedRequest {
   uint64_t number = 0;
   bool reads = false;
   Command value;
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(number, reads, value)); }
 };
 
 namespace detail {
@@ -49,6 +52,10 @@ class RequestQueue {
   }
   void move_results_to(std::vector<News<Command>>& out) {
     for (const News<Command>& result : std::exchange(results_, {})) out.push_back(result);
+  }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(next_number_, waiting_), skip(results_));
   }
 
  private:

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 
+#include "base/hash_members.h"
 #include "base/rng.h"
 #include "paxos/server_state.h"
 
@@ -16,6 +17,8 @@ class RetryTimer {
 
   /// Meaningless while the proposer is idle.
   [[nodiscard]] uint64_t deadline() const { return deadline_; }
+  /// Returns the next random number without drawing it.
+  [[nodiscard]] uint64_t peek_random() const { return Rng(rng_).next(); }
 
   /// Starts waiting for the replies to a Prepare or an Accept.
   void start_phase(ServerState& server);
@@ -29,9 +32,12 @@ class RetryTimer {
   void on_phase_one_completed(uint64_t now) { phase_one_ticks_ = now - ballot_started_at_; }
   void on_late_promise() { was_promise_late_ = true; }
 
- private:
-  friend struct StateHash;
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(ballot_started_at_, refusals_, refused_ballot_ticks_),
+                      add_clock(rng_, deadline_, timeout_doublings_, was_promise_late_, phase_one_ticks_));
+  }
 
+ private:
   uint64_t draw_ballot_timeout(const ServerState& server);
 
   Rng rng_;

@@ -5,9 +5,11 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "paxos/config.h"
 #include "paxos/explain/explainer.h"
 #include "paxos/messages.h"
+#include "replica/codec.h"
 #include "replica/observer.h"
 #include "storage/outbox.h"
 #include "storage/storage.h"
@@ -59,6 +61,13 @@ struct ServerState {
   void flush(std::vector<Message>& out) {
     if (std::exchange(has_open_write, false)) storage.commit();
     outbox.release(out, [&](const Message&) { return storage.durable(); });
+  }
+
+  void add_to(Hasher& hasher) const {
+    // Durable::add_to() hashes the storage.
+    PAXO_HASH_MEMBERS(hasher, add(has_open_write, outbox), add_clock(now),
+                      skip(config, rules, observer, storage));
+    hasher.add_clock(storage.written(), storage.durable());
   }
 };
 

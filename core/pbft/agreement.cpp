@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/hash_members.h"
 #include "pbft/normal_case_rules.h"
 
 namespace paxoscope::pbft {
@@ -182,7 +183,9 @@ void Agreement::repeat_votes(Context& context, const Slot& slot, ServerId peer) 
 }
 
 void Agreement::add_to(Hasher& hasher) const {
-  hasher.add(votes_, early_.size());
+  // A signature stands for the message that it signs.
+  PAXO_HASH_MEMBERS(hasher, add(votes_), skip(early_));
+  hasher.add(early_.size());
   for (const PrePrepare& held : early_) hasher.add(held.signature);
 }
 

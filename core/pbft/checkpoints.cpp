@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/hash_members.h"
 #include "pbft/checkpoint_rules.h"
 
 namespace paxoscope::pbft {
@@ -79,6 +80,7 @@ void Checkpoints::add_vote(const Checkpoint& message) {
 }
 
 void Checkpoints::add_to(Hasher& hasher) const {
+  PAXO_HASH_MEMBERS(hasher, add(unstable_), skip(votes_));
   uint64_t sum = 0;  // The order of arrival makes no difference.
   for (const Checkpoint& vote : votes_) sum += hash_of(vote.signature);
   hasher.add(sum);

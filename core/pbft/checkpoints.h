@@ -5,6 +5,7 @@
 #include <span>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "pbft/context.h"
 
 namespace paxoscope::pbft {
@@ -34,6 +35,8 @@ class Checkpoints {
     LogIndex index = 0;
     uint64_t digest = 0;
     std::shared_ptr<const KeyValues> state = {};
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(index, digest), skip(state)); }
   };
 
   const Unstable* find(LogIndex index) const;

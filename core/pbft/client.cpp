@@ -4,7 +4,9 @@
 #include <string>
 #include <utility>
 
+#include "base/hash_members.h"
 #include "pbft/proofs.h"
+#include "replica/codec.h"
 #include "view/byzantine_view.h"
 
 namespace paxoscope::pbft {
@@ -97,11 +99,11 @@ void Client::describe(ClientProgress& view) const {
 }
 
 void Client::add_to(Hasher& hasher) const {
+  PAXO_HASH_MEMBERS(hasher, add(view_, request_, first_, result_, unsent_, has_unreported_result_),
+                    skip(cluster_, key_, observer_, replies_, letters_));
   uint64_t replies = 0;  // The order of arrival makes no difference.
   for (const Reply& reply : replies_) replies += hash_of(reply.signature);
-  hasher.add(view_, request_.signature, first_, replies, result_.has_value(), unsent_,
-             has_unreported_result_);
-  if (result_) hasher.add(result_->view());
+  hasher.add(replies);
 }
 
 }  // namespace paxoscope::pbft

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/hash_members.h"
 #include "replica/codec.h"
 
 namespace paxoscope::pbft {
@@ -37,12 +38,9 @@ void Context::take_outgoing(std::vector<Message>& out) {
 }
 
 void Context::add_to(Hasher& hasher) const {
-  HashWriter writer(hasher);
-  writer(dirty_, outbox_.at_once);
-  for (const auto& waiting : outbox_.waiting) {
-    hasher.add(waiting.write - std::min(waiting.write, durable_));
-    writer(waiting.message);
-  }
+  // Durable::add_to() hashes the storage.
+  PAXO_HASH_MEMBERS(hasher, add(dirty_, outbox_), add_clock(synchronous_, written_, durable_),
+                    skip(cluster, key, id, observer, storage_));
 }
 
 }  // namespace paxoscope::pbft

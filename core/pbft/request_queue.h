@@ -5,7 +5,9 @@
 #include <span>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "pbft/messages.h"
+#include "replica/codec.h"
 
 namespace paxoscope::pbft {
 
@@ -42,10 +44,7 @@ class RequestQueue {
     std::erase_if(requests_, [&](const Request& request) { return has_executed(request.command); });
   }
 
-  void add_to(Hasher& hasher) const {
-    hasher.add(requests_.size());
-    for (const Request& request : requests_) hasher.add(request.signature);
-  }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(requests_)); }
 
  private:
   std::vector<Request> requests_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/hash_members.h"
 #include "pbft/agreement.h"
 #include "pbft/proofs.h"
 
@@ -96,9 +97,7 @@ void Retransmitter::repeat_votes(Context& context, const Status& status, const P
 }
 
 void Retransmitter::add_to(Hasher& hasher) const {
-  for (const Progress& progress : at_previous_status_)
-    hasher.add(progress.view, progress.entered, progress.low_watermark, progress.executed,
-               progress.last_index);
+  PAXO_HASH_MEMBERS(hasher, add(at_previous_status_));
 }
 
 }  // namespace paxoscope::pbft

@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "base/hash_members.h"
 #include "pbft/checkpoints.h"
 #include "pbft/context.h"
 #include "pbft/view_changer.h"
@@ -26,6 +27,10 @@ class Retransmitter {
     LogIndex low_watermark = 0;
     LogIndex executed = 0;
     LogIndex last_index = 0;
+
+    void add_to(Hasher& hasher) const {
+      PAXO_HASH_MEMBERS(hasher, add(view, entered, low_watermark, executed, last_index));
+    }
   };
 
   static void repeat_view_change(Context& context, const Status& status, const Progress& due,

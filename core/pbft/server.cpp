@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "base/address.h"
+#include "base/hash_members.h"
 #include "base/overloaded.h"
 #include "pbft/normal_case_rules.h"
 #include "pbft/state_transfer.h"
@@ -198,8 +199,10 @@ void Server::update_view_timer(bool has_executed) {
 }
 
 void Server::add_to(Hasher& hasher) const {
-  hasher.add(context_, agreement_, checkpoints_, views_, retransmitter_, pending_, backoff_, view_timer_,
-             status_timer_);
+  PAXO_HASH_MEMBERS(
+      hasher,
+      add(context_, agreement_, checkpoints_, views_, retransmitter_, pending_, view_timer_, status_timer_),
+      add_clock(backoff_, timed_request_), skip(executor_, status_ticks_));
 }
 
 }  // namespace paxoscope::pbft

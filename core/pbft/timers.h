@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 
 namespace paxoscope::pbft {
 
@@ -25,8 +25,8 @@ class Countdown {
   }
 
   void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add_clock(left_, period_));
     hasher.add(is_running());
-    hasher.add_clock(left_);
   }
 
  private:
@@ -45,7 +45,7 @@ class Backoff {
   uint32_t factor() const { return 1U << doublings_; }
   void double_timeout() { doublings_ = std::min(doublings_ + 1, kMaxDoublings); }
   void reset() { doublings_ = 0; }
-  void add_to(Hasher& hasher) const { hasher.add_clock(doublings_); }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add_clock(doublings_), skip(base_ticks_)); }
 
  private:
   /// Without a limit, a few timeouts that the user fires by hand would suspend view changes for minutes.

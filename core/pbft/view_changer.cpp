@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/hash_members.h"
 #include "pbft/view_change_rules.h"
 #include "pbft/view_plan.h"
 
@@ -119,6 +120,8 @@ uint32_t ViewChanger::count_asking(View view) const {
 }
 
 void ViewChanger::add_to(Hasher& hasher) const {
+  // A signature stands for the message that it signs.
+  PAXO_HASH_MEMBERS(hasher, skip(view_changes_));
   hasher.add(view_changes_.size());
   for (const ViewChange& message : view_changes_) hasher.add(message.signature);
 }

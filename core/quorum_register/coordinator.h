@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/assert.h"
+#include "base/hash_members.h"
 #include "quorum_register/request.h"
 #include "quorum_register/safety_rules.h"
 #include "quorum_register/server_state.h"
@@ -145,8 +146,11 @@ class Coordinator {
 
   std::vector<Settled<V>> take_results() { return std::exchange(results_, {}); }
   [[nodiscard]] const std::vector<Operation>& operations() const { return operations_; }
-  [[nodiscard]] uint32_t last_counter() const { return last_counter_; }
   [[nodiscard]] uint64_t now() const { return now_; }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(operations_, last_counter_), add_clock(now_), skip(results_));
+  }
 
  private:
   /// Operations start in the order of their arrival, but can finish in any order.

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "quorum_register/coordinator.h"
 #include "quorum_register/responder.h"
 
@@ -108,21 +109,7 @@ class QuorumRegister {
   /// Reports executed pseudo-code lines to `lines`.
   void trace_lines(LineTracer lines) { server_.observer.trace_lines(lines); }
 
-  void add_to(Hasher& hasher) const {
-    HashWriter(hasher).value(values());
-    hasher.add(
-        written() - storage().durable(),
-        (static_cast<uint64_t>(coordinator_.last_counter()) << 1) | (responder_.has_open_write() ? 1 : 0),
-        server_.outbox.at_once.size());
-    for (const Message<V, K>& message : server_.outbox.at_once) HashWriter(hasher).value(message);
-    for (const auto& [write, message] : server_.outbox.waiting) {
-      hasher.add(write);
-      HashWriter(hasher).value(message);
-    }
-    if (server_.is_persisting_timestamp()) hasher.add(server_.timestamp_write->number());
-    for (const auto& reply : responder_.due_replies()) hasher.add(reply.to, reply.id);
-    for (const OperationType& operation : operations()) operation.add_to(hasher, coordinator_.now());
-  }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(server_, responder_, coordinator_)); }
 
  private:
   using Server = detail::ServerState<V, K, State>;

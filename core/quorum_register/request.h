@@ -3,6 +3,7 @@
 
 #include <cstdint>
 
+#include "base/hash_members.h"
 #include "base/result.h"
 #include "quorum_register/values.h"
 #include "replica/codec.h"
@@ -22,6 +23,8 @@ struct Request {
   static Request write(V value, K key = {}, Session session = {}) {
     return {RequestKind::write, std::move(key), std::move(value), session};
   }
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(kind, key, value, session)); }
 };
 
 enum class Outcome : uint8_t {
@@ -59,10 +62,9 @@ struct Operation {
   Written<V> written;       ///< query: the highest that was heard of; store: what is stored
   bool repeated = false;    ///< somebody has stored it before
 
-  void add_to(Hasher& hasher, uint64_t now) const {
-    const uint64_t asked_ago = now - asked_at, sent_ago = now - sent_at;
-    HashWriter all(hasher);
-    all(id, request.kind, request.key, request.value, request.session, phase, repeated, answered, answers, asked_ago, sent_ago, written);
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher,
+                      add(id, request, phase, answered, answers, asked_at, sent_at, written, repeated));
   }
 };
 

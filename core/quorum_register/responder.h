@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "quorum_register/safety_rules.h"
 #include "quorum_register/server_state.h"
 
@@ -20,6 +21,8 @@ class Responder {
   struct DueReply {
     ServerId to;
     uint64_t id;
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(to, id)); }
   };
 
   explicit Responder(const Server& server) : last_write_(server.incarnation_write) {}
@@ -54,11 +57,15 @@ class Responder {
     due_replies_.clear();
   }
 
-  [[nodiscard]] bool has_open_write() const { return has_open_write_; }
   [[nodiscard]] const std::vector<DueReply>& due_replies() const { return due_replies_; }
   /// Returns an invariant that did not hold, or null.
   [[nodiscard]] const char* broken_invariant() const {
     return has_seen_shared_timestamp_ ? "a timestamp identifies exactly one write" : nullptr;
+  }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(has_open_write_, has_seen_shared_timestamp_, due_replies_),
+                      add_clock(last_write_));
   }
 
  private:

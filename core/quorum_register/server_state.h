@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "quorum_register/explain/explainer.h"
 #include "quorum_register/messages.h"
 #include "quorum_register/retry_rules.h"
@@ -76,6 +77,13 @@ struct ServerState {
       const bool is_store_reply = std::holds_alternative<StoreAnswer>(message.body);
       return rules.has(is_store_reply ? Switch::A2_durable : Switch::A2_start) ? durable : storage.written();
     });
+  }
+
+  void add_to(Hasher& hasher) const {
+    // Durable::add_to() hashes the storage.
+    PAXO_HASH_MEMBERS(hasher, add(outbox), add_clock(incarnation_write, timestamp_write),
+                      skip(config, rules, observer, storage));
+    hasher.add_clock(storage.written(), storage.durable());
   }
 
  private:

@@ -86,16 +86,6 @@ class Gossip {
     return nullptr;
   }
   const std::vector<Contact>& contacts() const { return contacts_; }
-  void add_to(Hasher& hasher) const {
-    hasher.add((static_cast<uint64_t>(term_) << 32) | leader_);
-    hasher.add(elapsed_);
-    rng_.add_to(hasher);
-    for (const Contact& contact : contacts_) {
-      hasher.add(contact.server);
-      hasher.add(contact.version);
-      hasher.add(contact.address);
-    }
-  }
 
  private:
   void learn(const Contact& contact) {

@@ -5,6 +5,7 @@
 #include <variant>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "base/variant_index.h"
 #include "raft/log/storage.h"
 #include "storage/entries.h"
@@ -53,9 +54,7 @@ struct HeartbeatPart {
   LogIndex match = 0;    ///< As Heartbeat::match.
   bool routine = false;  ///< The sender has nothing new to say, so the message is drawn as a heartbeat. It decides nothing.
 
-  void add_to(Hasher& hasher) const {
-    if (round != 0) hasher.add(round, match);
-  }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(round, match), skip(routine)); }
 };
 
 /// Entries behind `previous` (R3). Empty: asks for an answer.
@@ -166,11 +165,13 @@ template <class A> void fields(A& a, VoteAnswer& m) { a.flag("Granted", m.grante
 template <class A, class T> void fields(A& a, AppendEntries<T>& m) {
   a.index("Previous index", m.previous).count("Previous term", m.previous_term).index("Commit index", m.commit);
   a(m.mark, m.changes, m.entries, m.origins);
+  if constexpr (requires { a.hasher(); }) a.hasher().add(m.heartbeat_part());
 }
 template <class A> void fields(A& a, AppendAnswer& m) {
   a.flag("Success", m.taken).when(m.taken).index("Match index", m.match);
   a.when(!m.taken && m.previous != 0).index("Rejected previous index", m.previous);
   a.when(!m.taken && m.has_hint).index("Hint index", m.hint).count("Hint term", m.hint_term);
+  if constexpr (requires { a.hasher(); }) a.hasher().add(m.beat);
 }
 template <class A> void fields(A& a, Heartbeat& m) {
   a.count("Round", m.round).index("Commit index", m.commit).index("Match index", m.match)(m.wants_answer);

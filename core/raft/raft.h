@@ -10,13 +10,13 @@
 #include <variant>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "base/overloaded.h"
 #include "raft/server/adaptive_timeouts.h"
 #include "raft/server/candidate.h"
 #include "raft/server/follower.h"
 #include "raft/server/leader.h"
 #include "raft/server/proposal_queue.h"
-#include "raft/server/state_hash.h"
 #include "raft/server/voter.h"
 #include "replica/propose_error.h"
 #include "storage/disk_watchdog.h"
@@ -311,7 +311,10 @@ class Raft {
   }
   /// Returns Config::election_ticks, or a multiple of it while replies arrive late (R17).
   uint32_t min_election_ticks() const { return server().backoff.min_timeout(); }
-  void add_to(Hasher& hasher) const { detail::hash_state(hasher, *this); }
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(server_, follower_, candidate_, leader_, proposals_),
+                      add_clock(heartbeat_elapsed_, watchdog_, length_at_last_check_), skip(heard_count_));
+  }
 
   // ---- The state of one role
 
@@ -367,9 +370,6 @@ class Raft {
   void trace_overdue_proposal() const { server().observer.report(detail::ProposalOverdue{}); }
 
  private:
-  template <class Owner>
-  friend void detail::hash_state(Hasher& hasher, const Owner& raft);
-
   Raft(const Config& own_config, StorageType own_storage) : server_(own_config, std::move(own_storage)) {
     server().reset_election_timer();
     const bool is_restart = values().incarnation > 1;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/fifo.h"
+#include "base/hash_members.h"
 #include "raft/raft.h"
 #include "raft/explain/raft_view.h"
 #include "replica/replica.h"
@@ -147,18 +148,10 @@ class Service {
   size_t proposals_waiting() const { return placed_.size() + on_their_way_; }
   size_t unsettled() const { return proposals_waiting() + reads_.size(); }
   void add_to(Hasher& hasher) const {
-    hasher.add(server_, next_number_, looked_);
-    hasher.add_clock(now_);
-    hasher.add(next_leader_);
-    if (give_up_at_ != 0) hasher.add_clock(give_up_at_);
-    for (const Placing& proposal : placed_)
-      hasher.add(proposal.number, proposal.term, proposal.index);
-    for (const Forwarded& proposal : forwarded_) {
-      hasher.add(proposal.number, proposal.proposed);
-      hasher.add_clock(proposal.until);
-    }
-    for (const Read& read : reads_)
-      hasher.add(read.number, read.ticket);
+    PAXO_HASH_MEMBERS(hasher,
+                      add(server_, placed_, forwarded_, on_their_way_, reads_, next_number_, looked_,
+                          next_leader_, next_voters_),
+                      add_clock(now_, give_up_at_));
   }
 
  private:
@@ -167,16 +160,22 @@ class Service {
     uint64_t number;
     Term term;
     LogIndex index;
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(number, term, index)); }
   };
   struct Forwarded {
     uint64_t number;    ///< 0: it has its end
     uint64_t proposed;  ///< the number in its Origin
     uint64_t until;     ///< tick at which it is given up
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(number, proposed), add_clock(until)); }
   };
   struct Read {
     uint64_t number;
     uint64_t ticket;
-    uint64_t until;  ///< The tick at which it is cancelled. It is not hashed, so that released state hashes hold.
+    uint64_t until;  ///< The tick at which it is cancelled.
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(number, ticket), add_clock(until)); }
   };
 
   explicit Service(Server server) : server_(std::move(server)), looked_(server_.commit_index()) {}

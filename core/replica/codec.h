@@ -197,6 +197,13 @@ class HashWriter final : public Writing<HashWriter> {
   Hasher& hasher_;
 };
 
+/// Lets Hasher::add() take a type that has `fields` and no `add_to`.
+template <class V>
+  requires(requires(HashWriter& writer, V& v) { fields(writer, v); } && !requires(const V& v, Hasher& hasher) { v.add_to(hasher); })
+void add_to_hash(Hasher& hasher, const V& v) {
+  HashWriter(hasher).value(v);
+}
+
 /// Takes bytes from anybody. After the first thing that does not fit it gives default values; ask good() or done() in the end.
 class Reader final : public Archive<Reader> {
  public:

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 
 namespace paxoscope {
 
@@ -85,9 +85,11 @@ class LateReplyBackoff {
     stable_ticks_ = 0;
   }
 
-  /// Adds nothing while the timeout has its configured length, so that such runs keep their state hashes.
   void add_to(Hasher& hasher) const {
-    if (factor_ > 1) hasher.add(factor_, failures_);
+    PAXO_HASH_MEMBERS(hasher, add(factor_),
+                      add_clock(failures_, stable_ticks_, steady_ticks_, heartbeat_at_, needed_ticks_,
+                                needed_before_ticks_, has_late_reply_, has_grown_),
+                      skip(base_ticks_));
   }
 
  private:

@@ -163,7 +163,7 @@ class Replica {
   /// Who had to hold entry `index`; where it is not decided yet: who will have to.
   virtual Quorum quorum(LogIndex index) const = 0;
   virtual void describe(const LogWindow& window, ServerView& view) const = 0;
-  /// All but durable(), where that is hashed beside it.
+  /// Hashes the volatile state, completely (base/hash_members.h). The simulator hashes durable() beside it.
   virtual void add_to(Hasher& hasher) const = 0;
 
   // --- what not every protocol does

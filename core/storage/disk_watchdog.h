@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "base/hash_members.h"
+
 namespace paxoscope {
 
 /// Times one outstanding write at a time, and reports a stall when that write is overdue.
@@ -39,6 +41,10 @@ class DiskWatchdog {
 
   /// The result of the last check.
   bool stalled() const { return waited_ticks_ != 0 && waited_ticks_ >= std::max(min_limit_, learned_limit_); }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add_clock(learned_limit_, watched_write_, waited_ticks_), skip(min_limit_));
+  }
 
  private:
   uint64_t min_limit_;

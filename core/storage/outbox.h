@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "base/types.h"
 
 namespace paxoscope {
@@ -21,6 +22,8 @@ class Write {
   uint64_t number() const { return number_; }
   bool done(uint64_t durable) const { return number_ <= durable; }
 
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(number_)); }
+
  private:
   explicit Write(uint64_t number) : number_(number) {}
   uint64_t number_;
@@ -32,6 +35,8 @@ struct Outbox {
   struct Waiting {
     uint64_t write;  ///< it leaves once this one is durable
     Message message;
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(message), add_clock(write)); }
   };
   std::vector<Message> at_once;
   std::vector<Waiting> waiting;
@@ -51,6 +56,8 @@ struct Outbox {
       return true;
     });
   }
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(at_once, waiting)); }
 };
 
 /// Adds what a server has to say to others; what it says to itself it hears at once. `take(out)` adds all that it sends now.

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/ballot.h"
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "base/types.h"
 
 namespace paxoscope {
@@ -20,9 +20,7 @@ struct ConfigurationOptions {
 
   bool operator==(const ConfigurationOptions&) const = default;
   bool is_default() const { return read_quorum == 0 && write_quorum == 0 && metadata.empty(); }
-  void add_to(Hasher& hasher) const {
-    if (!is_default()) hasher.add(read_quorum, write_quorum, metadata);
-  }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(read_quorum, write_quorum, metadata)); }
 };
 
 struct StopSign {
@@ -32,7 +30,9 @@ struct StopSign {
   std::string metadata;      ///< whatever the proposer wants to tell the members, ≤ 256 bytes
   ConfigurationOptions options = {};
 
-  void add_to(Hasher& hasher) const { hasher.add((static_cast<uint64_t>(next) << 32) | members, named, metadata, options); }
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(next, members, named, metadata, options));
+  }
 };
 
 /// Shared and immutable; null: none.
@@ -45,7 +45,7 @@ struct SealedConfiguration {
   LogIndex sealed_length = 0;
   Ballot named;              ///< who led it first without a prepare (C6); none: an election
   bool operator==(const SealedConfiguration&) const = default;
-  void add_to(Hasher& hasher) const { hasher.add((static_cast<uint64_t>(id) << 32) | members, sealed_length); }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(id, members, sealed_length, named)); }
 };
 
 /// The options of the configurations that have any. They are kept apart from SealedConfiguration, because a program
@@ -56,10 +56,6 @@ using OptionsByConfiguration = std::map<ConfigurationId, ConfigurationOptions>;
 inline ConfigurationOptions options_of(ConfigurationId id, const OptionsByConfiguration& all) {
   const auto found = all.find(id);
   return found != all.end() ? found->second : ConfigurationOptions{};
-}
-
-inline void add_options_to(Hasher& hasher, const OptionsByConfiguration& all) {
-  for (const auto& [id, options] : all) hasher.add(id, options);
 }
 
 template <class A> void fields(A& a, ConfigurationOptions& o) { a(o.read_quorum, o.write_quorum, o.metadata); }

@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "base/ballot.h"
+#include "base/hash_members.h"
 #include "base/types.h"
 #include "storage/entries.h"
 #include "storage/memory_sequence.h"
@@ -25,6 +26,11 @@ struct PaxosValues {
   Ballot named;           ///< C6: promised and accepted from the start of that configuration
   std::vector<SealedConfiguration> sealed;  ///< ascending; what it knows to have ended
   OptionsByConfiguration options = {};      ///< The options that the stop-signs of `sealed` have chosen.
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(promised, accepted, decided, incarnation, stop, configuration, members,
+                                  named, sealed, options));
+  }
 };
 
 template <class A> void fields(A& a, PaxosValues& v) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/hash_members.h"
 #include "two_phase_commit/explain/explainer.h"
 
 namespace paxoscope::two_phase_commit {
@@ -61,12 +62,8 @@ uint32_t ClientRequests::ticks_to_first_deadline(const Site& site, uint64_t dead
   return deadline <= site.now() ? 1 : static_cast<uint32_t>(deadline - site.now());
 }
 
-void ClientRequests::add_to(const Site& site, Hasher& hasher) const {
-  hasher.add(next_request_);
-  for (const Request& request : requests_) {
-    hasher.add(request.number, request.identity, request.transaction);
-    site.add_deadline(hasher, request.deadline);
-  }
+void ClientRequests::add_to(Hasher& hasher) const {
+  PAXO_HASH_MEMBERS(hasher, add(next_request_, requests_));
 }
 
 }  // namespace paxoscope::two_phase_commit

@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "base/hash_members.h"
 #include "replica/replica.h"
 #include "two_phase_commit/site.h"
 
@@ -27,7 +28,7 @@ class ClientRequests {
   /// Returns the ticks until `deadline` or a request's earlier one: at least 1, or UINT32_MAX if there is
   /// none.
   uint32_t ticks_to_first_deadline(const Site& site, uint64_t deadline) const;
-  void add_to(const Site& site, Hasher& hasher) const;
+  void add_to(Hasher& hasher) const;
 
  private:
   struct Request {
@@ -36,6 +37,10 @@ class ClientRequests {
     TransactionId transaction = 0;    ///< 0 until the transaction is known.
     uint64_t deadline = kNoDeadline;  ///< When to stop waiting for a forwarded request's Prepare.
     bool reported = false;            ///< Whether the host has been told the transaction's number.
+
+    void add_to(Hasher& hasher) const {
+      PAXO_HASH_MEMBERS(hasher, add(number, identity, transaction, deadline), skip(reported));
+    }
   };
 
   uint64_t next_request_ = 1;

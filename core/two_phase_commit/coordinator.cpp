@@ -1,5 +1,6 @@
 #include "two_phase_commit/coordinator.h"
 
+#include "base/hash_members.h"
 #include "replica/facts.h"
 #include "two_phase_commit/explain/explainer.h"
 #include "two_phase_commit/safety_rules.h"
@@ -130,12 +131,10 @@ void Coordinator::expire(Site& site, uint64_t time) {
   }
 }
 
-void Coordinator::add_to(const Site& site, Hasher& hasher) const {
-  HashWriter writer(hasher);
-  writer(queue_, yes_votes_, acknowledged_);
-  hasher.add(prepare_write_ == 0 ? 0 : prepare_write_ - site.storage().durable() + 1);
-  site.add_deadline(hasher, vote_deadline_);
-  site.add_deadline(hasher, resend_deadline_);
+void Coordinator::add_to(Hasher& hasher) const {
+  PAXO_HASH_MEMBERS(hasher, add(queue_, yes_votes_, acknowledged_, vote_deadline_, resend_deadline_),
+                    add_clock(prepare_write_));
+  hasher.add(prepare_write_ != 0);
 }
 
 }  // namespace paxoscope::two_phase_commit

@@ -34,7 +34,7 @@ class Coordinator {
   ServerSet yes_votes() const { return yes_votes_; }
   ServerSet acknowledged() const { return acknowledged_; }
   size_t queued() const { return queue_.size(); }
-  void add_to(const Site& site, Hasher& hasher) const;
+  void add_to(Hasher& hasher) const;
 
  private:
   void handle_forward(Site& site, ServerId from, const Forward& forward);

@@ -1,5 +1,7 @@
 #include "two_phase_commit/participant.h"
 
+#include "base/hash_members.h"
+#include "replica/codec.h"
 #include "two_phase_commit/explain/explainer.h"
 #include "two_phase_commit/safety_rules.h"
 
@@ -124,10 +126,8 @@ bool Participant::is_blocked(const Site& site) const {
   return in_doubt_ == site.config().participants();
 }
 
-void Participant::add_to(const Site& site, Hasher& hasher) const {
-  hasher.add(in_doubt_, waiting_for_lock_.has_value());
-  if (waiting_for_lock_) HashWriter(hasher).value(*waiting_for_lock_);
-  site.add_deadline(hasher, deadline_);
+void Participant::add_to(Hasher& hasher) const {
+  PAXO_HASH_MEMBERS(hasher, add(waiting_for_lock_, in_doubt_, deadline_));
 }
 
 }  // namespace paxoscope::two_phase_commit

@@ -21,7 +21,7 @@ class Participant {
 
   /// Returns whether it has asked for the outcome and found every other participant in doubt too.
   bool is_blocked(const Site& site) const;
-  void add_to(const Site& site, Hasher& hasher) const;
+  void add_to(Hasher& hasher) const;
 
  private:
   void handle_prepare(Site& site, const Prepare& prepare);

@@ -1,5 +1,7 @@
 #include "two_phase_commit/server.h"
 
+#include "base/hash_members.h"
+
 namespace paxoscope::two_phase_commit {
 
 Server::Server(const Config& config, Storage storage) : site_(config, std::move(storage)) {
@@ -59,10 +61,7 @@ void Server::take_results(std::vector<News<Command>>& out) {
 }
 
 void Server::add_to(Hasher& hasher) const {
-  site_.add_to(hasher);
-  coordinator_.add_to(site_, hasher);
-  participant_.add_to(site_, hasher);
-  requests_.add_to(site_, hasher);
+  PAXO_HASH_MEMBERS(hasher, add(site_, coordinator_, participant_, requests_));
 }
 
 }  // namespace paxoscope::two_phase_commit

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/hash_members.h"
+#include "replica/codec.h"
 #include "two_phase_commit/explain/explainer.h"
 
 namespace paxoscope::two_phase_commit {
@@ -100,19 +102,10 @@ void Site::advance_decided() {
 }
 
 void Site::add_to(Hasher& hasher) const {
-  HashWriter writer(hasher);
-  writer(dirty_, decided_, outbox_.at_once);
-  for (const PendingWrite& write : pending_writes_)
-    hasher.add(write.number - storage_.durable(), write.outcomes);
-  for (const auto& waiting : outbox_.waiting) {
-    hasher.add(waiting.write - storage_.durable());
-    writer(waiting.message);
-  }
-}
-
-void Site::add_deadline(Hasher& hasher, uint64_t deadline) const {
-  hasher.add(deadline != kNoDeadline);
-  if (deadline != kNoDeadline) hasher.add_clock(deadline - now_);
+  // Durable::add_to() hashes the storage.
+  PAXO_HASH_MEMBERS(hasher, add(dirty_, decided_, pending_writes_, outbox_), add_clock(now_),
+                    skip(config_, storage_, observer_, votes_));
+  hasher.add_clock(storage_.written(), storage_.durable());
 }
 
 }  // namespace paxoscope::two_phase_commit

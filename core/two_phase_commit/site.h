@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "replica/line_tracer.h"
 #include "replica/observer.h"
 #include "storage/outbox.h"
@@ -116,13 +117,13 @@ class Site {
 
   /// Hashes the volatile state.
   void add_to(Hasher& hasher) const;
-  /// Hashes a deadline as the time that remains.
-  void add_deadline(Hasher& hasher, uint64_t deadline) const;
 
  private:
   struct PendingWrite {
     uint64_t number;
     TransactionId outcomes;
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(outcomes), add_clock(number)); }
   };
 
   struct CastVote {
@@ -141,7 +142,7 @@ class Site {
   std::vector<PendingWrite> pending_writes_;
   Outbox<Message, 1024> outbox_;
   detail::Observer observer_{rules(), config_.id, config_.explain};
-  std::array<CastVote, 8> votes_ = {};  ///< A ring, indexed by transaction. It is not hashed.
+  std::array<CastVote, 8> votes_ = {};  ///< A ring, indexed by transaction. It decides nothing.
 };
 
 }  // namespace paxoscope::two_phase_commit

@@ -1,5 +1,6 @@
 #include "two_phase_commit/three_phase_server.h"
 
+#include "base/hash_members.h"
 #include "base/overloaded.h"
 #include "two_phase_commit/explain/explainer.h"
 #include "two_phase_commit/three_phase_safety_rules.h"
@@ -88,13 +89,11 @@ void Server::enter(Phase phase) {
 }
 
 void Server::add_to(Hasher& hasher) const {
-  site_.add_to(hasher);
-  requests_.add_to(site_, hasher);
-  HashWriter writer(hasher);
-  writer(queue_, pre_committed_, yes_votes_, awaited_, operational_);
-  hasher.add(static_cast<uint64_t>(phase_),
-             prepare_write_ == 0 ? 0 : prepare_write_ - storage().durable() + 1);
-  site_.add_deadline(hasher, deadline_);
+  PAXO_HASH_MEMBERS(
+      hasher,
+      add(site_, requests_, queue_, phase_, deadline_, pre_committed_, yes_votes_, awaited_, operational_),
+      add_clock(prepare_write_));
+  hasher.add(prepare_write_ != 0);
 }
 
 // --- The three phases (N1, N2)

@@ -5,6 +5,7 @@
 #include <array>
 #include <string>
 
+#include "base/hash_members.h"
 #include "base/shared.h"
 #include "replica/command.h"
 #include "replica/facts.h"
@@ -30,6 +31,10 @@ struct OpenFuture {
   uint64_t record = 0;  ///< in FutureTable
   Command command;
   bool answered = false;  ///< who asked has its result
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(number, command, answered), skip(record));
+  }
 };
 
 struct FutureRecord {

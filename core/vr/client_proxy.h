@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "base/result.h"
 #include "replica/replica.h"
 #include "vr/server_state.h"
@@ -15,6 +16,8 @@ struct WaitingRequest {
   uint64_t number = 0;
   Command value = {};
   uint64_t sent_at = 0;
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(number, value, sent_at)); }
 };
 
 namespace detail {
@@ -33,9 +36,11 @@ class ClientProxy {
 
   const std::vector<WaitingRequest>& waiting() const { return waiting_; }
 
- private:
-  friend struct StateHash;
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(next_number_, waiting_), skip(results_));
+  }
 
+ private:
   static void send_request(ServerState& server, WaitingRequest& request);
   void settle_up_to(const ServerState& server, const Origin& origin, LogIndex op_number);
 

@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <vector>
 
+#include "base/hash_members.h"
+#include "replica/codec.h"
 #include "storage/disk_watchdog.h"
 #include "vr/server_state.h"
 
@@ -27,9 +29,12 @@ class Primary {
   }
   LogIndex prepared_by(ServerId id) const { return prepared_[id - 1]; }
 
- private:
-  friend struct StateHash;
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(prepared_, early_requests_, prepare_sent_at_), add_clock(watchdog_),
+                      skip(announced_commit_));
+  }
 
+ private:
   /// Returns whether the request was appended.
   bool try_append(ServerState& server, const Request& request);
   void hold(const Request& request);

@@ -3,6 +3,8 @@
 
 #include <vector>
 
+#include "base/hash_members.h"
+#include "replica/codec.h"
 #include "vr/messages.h"
 
 namespace paxoscope::vr::detail {
@@ -12,6 +14,8 @@ template <class Kept>
 struct Received {
   ServerId sender = 0;
   Kept message;
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(sender, message)); }
 };
 using DoViewChanges = std::vector<Received<DoViewChange>>;
 using RecoveryReplies = std::vector<Received<RecoveryAnswer>>;

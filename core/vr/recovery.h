@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "base/hash_members.h"
 #include "vr/server_state.h"
 #include "vr/view_change.h"
 
@@ -26,9 +27,9 @@ class RecoveryProtocol {
   /// Learns of restarts from any message, and returns whether that message still counts.
   bool check_incarnations(ServerState& server, ViewChange& view_change, const Message& message);
 
- private:
-  friend struct StateHash;
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(replies_)); }
 
+ private:
   RecoveryReplies replies_;
 };
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/assert.h"
+#include "replica/codec.h"
 #include "replica/late_reply_backoff.h"
 #include "replica/observer.h"
 #include "storage/outbox.h"
@@ -109,6 +110,14 @@ struct ServerState : ReplicaState {
   void flush(std::vector<Message>& out) {
     if (std::exchange(has_open_write, false)) storage.state.commit();
     outbox.release(out, [&](const Message&) { return storage.state.durable(); });
+  }
+
+  /// Lists the members without PAXO_HASH_MEMBERS, which cannot check a derived class. Durable::add_to()
+  /// hashes the storage.
+  void add_to(Hasher& hasher) const {
+    hasher.add(status, incarnations, backoff, has_open_write, outbox);
+    hasher.add_clock(now, view_change_at, heartbeat_at, resend_at, view_write, storage.state.written(),
+                     storage.state.durable());
   }
 };
 

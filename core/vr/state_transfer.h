@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "base/hash_members.h"
 #include "vr/server_state.h"
 
 namespace paxoscope::vr::detail {
@@ -17,11 +18,11 @@ class StateTransfer {
   /// Returns the view to enter if the operations are from a newer one, and otherwise appends them.
   std::optional<NewView> handle_new_state(ServerState& server, const NewState& state);
 
- private:
-  friend struct StateHash;
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(next_request_at_, requested_after_)); }
 
+ private:
   uint64_t next_request_at_ = 0;
-  LogIndex requested_after_ = 0;  ///< The op-number in the latest GetState. Not hashed.
+  LogIndex requested_after_ = 0;  ///< The op-number in the latest GetState.
 };
 
 }  // namespace paxoscope::vr::detail

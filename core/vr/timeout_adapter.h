@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdint>
 
+#include "base/hash_members.h"
 #include "vr/server_state.h"
 
 namespace paxoscope::vr::detail {
@@ -16,6 +17,10 @@ class TimeoutAdapter {
   /// Records that the primary of `view` has fallen silent. If it is heard again, it was only late.
   void suspect(View view) { suspected_view_ = view; }
   void leave_view(ServerState& server);
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(newest_vote_), add_clock(view_began_at_, suspected_view_, newest_log_));
+  }
 
  private:
   bool observe_vote(ServerState& server, ServerId from, View view);

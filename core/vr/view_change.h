@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "base/hash_members.h"
 #include "vr/server_state.h"
 
 namespace paxoscope::vr::detail {
@@ -28,9 +29,9 @@ class ViewChange {
   ServerSet votes() const { return votes_; }
   ServerSet log_senders() const { return senders_of(logs_); }
 
- private:
-  friend struct StateHash;
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(votes_, has_sent_log_, logs_)); }
 
+ private:
   void send_log(ServerState& server);
 
   ServerSet votes_ = 0;

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "vr/client_proxy.h"
 #include "vr/config.h"
 #include "vr/messages.h"
@@ -95,7 +96,12 @@ class Vr {
   std::vector<Note> take_notes() { return server_.observer.notes().take(); }
   /// Reports executed pseudo-code lines to `lines`, in place of Config::lines.
   void trace_lines(LineTracer lines) { server_.observer.trace_lines(lines); }
-  void add_to(Hasher& hasher) const;
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(server_, proxy_, primary_, view_change_, recovery_, transfer_),
+                      add_clock(timeout_adapter_));
+    // Late votes are answered only while the timeout is lengthened.
+    if (server_.backoff.factor() > 1) hasher.add(timeout_adapter_);
+  }
 
  private:
   bool admit(const Message& message);

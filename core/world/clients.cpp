@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "base/address.h"
+#include "base/hash_members.h"
 #include "base/text.h"
 #include "replica/key_value.h"
 
@@ -268,32 +269,8 @@ void SimClients::postpone(TimeUs duration_us) {
 }
 
 void SimClients::add_to(Hasher& hasher) const {
-  for (const SimClient& client : clients_) {
-    hasher.add((static_cast<uint64_t>(client.at) << 32) | client.number,
-               (static_cast<uint64_t>(client.completed) << 32) | client.given_up,
-               static_cast<uint64_t>(client.next_us));
-    for (const SimOperation& open : client.open) {
-      hasher.add(open.command, open.at);
-      hasher.add(static_cast<uint64_t>(open.due_us) << 3 | (open.asked ? 4u : 0u) | (open.again ? 2u : 0u) |
-                 (open.certain ? 1u : 0u));
-    }
-    for (const ShortText& seen : client.seen) hasher.add(seen.view());
-    if (client.gone) hasher.add(1);
-  }
-}
-
-void SimClients::add_workloads_to(Hasher& hasher, size_t first) const {
-  for (size_t position = first; position < clients_.size(); ++position) {
-    const ClientConfig& config = clients_[position].config;
-    hasher.add(config.start_us, config.think_us, config.every_us);
-    for (const uint16_t weight : config.mix) hasher.add(weight);
-  }
-}
-
-void SimClients::add_timeless_state_to(size_t position, Hasher& hasher) const {
-  const SimClient& client = clients_[position];
-  hasher.add(position, client.number, client.gone);
-  for (const SimOperation& open : client.open) hasher.add(open.command);
+  // The history and the count only record the past.
+  PAXO_HASH_MEMBERS(hasher, add(clients_, next_proposal_), skip(history_, timeouts_));
 }
 
 }  // namespace paxoscope

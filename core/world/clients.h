@@ -6,8 +6,9 @@
 #include <optional>
 #include <vector>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "base/rng.h"
+#include "replica/codec.h"
 #include "replica/command.h"
 #include "replica/key_value.h"
 #include "replica/protocol_kind.h"
@@ -25,6 +26,10 @@ struct SimOperation {
   bool asked = false;   ///< The server has accepted the attempt, and has not crashed since.
   bool again = false;   ///< The attempt was cancelled.
   bool certain = true;  ///< No earlier attempt can still take effect.
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(command), add_clock(at, due_us, asked, again, certain));
+  }
 };
 
 struct SimClient {
@@ -41,6 +46,12 @@ struct SimClient {
   std::array<ShortText, ClientConfig::kMaxKeys> seen;  ///< The last value that it knew of each key.
 
   bool waiting() const { return !open.empty(); }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(number, open, gone, on_demand),
+                      add_clock(at, completed, given_up, next_us, seen), skip(config, generation));
+    hasher.add_clock(config.start_us, config.think_us, config.every_us, config.mix);
+  }
 };
 
 /// All clients of a simulation. They decide what to send, when and to whom, and the caller carries the
@@ -136,10 +147,6 @@ class SimClients {
 
   /// Hashes the clients' state, but not their configurations or the history.
   void add_to(Hasher& hasher) const;
-  /// Hashes the workloads of the clients from position `first` on.
-  void add_workloads_to(Hasher& hasher, size_t first) const;
-  /// Hashes what determines one client's behavior, apart from time and chance.
-  void add_timeless_state_to(size_t position, Hasher& hasher) const;
 
  private:
   /// Replaces the client's event with one at its earliest deadline.

@@ -6,7 +6,7 @@
 
 #include "base/assert.h"
 #include "base/copied.h"
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "base/rng.h"
 #include "base/types.h"
 #include "replica/command.h"
@@ -37,6 +37,10 @@ class SimDisk {
     TimeUs due_us = 0;
     Copied<Durable<Command>> content;
     uint64_t event = 0;   ///< that made the newest commit in it; for those who watch
+
+    void add_to(Hasher& hasher) const {
+      PAXO_HASH_MEMBERS(hasher, add(number, due_us, content), skip(event));
+    }
   };
 
   explicit SimDisk(Copied<Durable<Command>> content) : content_(std::move(content)) {}
@@ -112,10 +116,7 @@ class SimDisk {
   }
 
   void add_to(Hasher& hasher) const {
-    hasher.add((static_cast<uint64_t>(state_) << 1) | (owes_ ? 1u : 0u), *content_);
-    for (const Write& write : queue_)
-      hasher.add(write.number, write.due_us, *write.content);
-    if (slow_us_ != 0) hasher.add(slow_us_);
+    PAXO_HASH_MEMBERS(hasher, add(content_, queue_, state_, owes_, slow_us_), skip(version_));
   }
 
  private:

@@ -355,29 +355,4 @@ void SimHosts::postpone(TimeUs duration_us, EventQueue& queue) {
   }
 }
 
-void SimHosts::add_to(Hasher& hasher, const ProtocolTraits& traits) const {
-  for (const SimHost& host : hosts_) {
-    hasher.add((static_cast<uint64_t>(host.id) << 8) | static_cast<uint64_t>(host.status),
-               host.state_lost ? 1 : 0);
-    hasher.add(host.tick_base_us, host.clock_offset_us, host.rate_ppm,
-               host.applied << 1 | (host.store_whole ? 1u : 0u), host.store->digest);
-    for (const OpenFuture& future : host.futures)
-      hasher.add(future.number << 1 | (future.answered ? 1u : 0u), future.command);
-    if (host.server) host.server->add_to(hasher);
-    if (traits.reads_beside_log)
-      for (const OpenFuture& future : host.futures)
-        if (is_read(future.command)) hasher.add(future.command);
-    host.disk.add_to(hasher);
-  }
-}
-
-void SimHosts::add_timeless_state_to(size_t position, Hasher& hasher) const {
-  const SimHost& host = hosts_[position];
-  hasher.add((static_cast<uint64_t>(host.id) << 8) | static_cast<uint64_t>(host.status), host.applied,
-             host.store->digest);
-  for (const OpenFuture& future : host.futures) hasher.add(future.command);
-  if (host.server) host.server->add_to(hasher);
-  host.storage().add_to(hasher);
-}
-
 }  // namespace paxoscope

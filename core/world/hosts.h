@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "base/copied.h"
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "base/rng.h"
 #include "base/shared.h"
 #include "replica/command.h"
@@ -57,6 +57,14 @@ struct SimHost {
     const auto at = std::lower_bound(futures.begin(), futures.end(), number,
                                      [](const OpenFuture& future, uint64_t n) { return future.number < n; });
     return at != futures.end() && at->number == number ? at : futures.end();
+  }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher,
+                      add(id, status, state_lost, server, applied, store_whole, futures, forgotten_starts),
+                      add_clock(disk, scheduled_write, tick_base_us, clock_offset_us, rate_ppm, starts),
+                      skip(facts, timer_due_us, timer_generation, store));
+    hasher.add(store->digest, storage());
   }
 };
 
@@ -160,9 +168,7 @@ class SimHosts {
   /// that became due meanwhile completes next.
   void postpone(TimeUs duration_us, EventQueue& queue);
 
-  void add_to(Hasher& hasher, const ProtocolTraits& traits) const;
-  /// Hashes what determines one host's behavior, apart from time and chance.
-  void add_timeless_state_to(size_t position, Hasher& hasher) const;
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(hosts_), skip(index_)); }
 
  private:
   void write_asynchronously(uint32_t position, uint64_t newest, const WorldConfig& config, EventQueue& queue,

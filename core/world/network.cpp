@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/hash_members.h"
 #include "view/observation.h"
 #include "world/placement.h"
 
@@ -297,22 +298,14 @@ void SimNetwork::postpone(TimeUs duration_us) {
   }
 }
 
-void SimNetwork::add_to(Hasher& hasher, bool with_addresses) const {
-  for (const SimLink& link : links_) {
-    hasher.add(link.up ? 1 : 0,
-               (static_cast<uint64_t>(link.loss_permille) << 32) | link.duplication_permille);
-    hasher.add(link.latency.min_us, link.latency.max_us, link.last_deliver_us);
-    if (link.flap_us != 0) hasher.add(link.flap_us, link.flap_start_us);
-  }
+void SimNetwork::add_to(Hasher& hasher) const {
+  PAXO_HASH_MEMBERS(hasher, add(links_, delayed_types_, next_message_id_),
+                    skip(protocol_, is_fifo_, client_count_, hosts_, slots_, free_slots_));
   for (const SimFlight* flight : flights()) {
-    hasher.add(flight->info.id, flight->info.sent_us, flight->info.due_us());
+    hasher.add(flight->info.id, flight->info.from, flight->info.to, flight->info.sent_us,
+               flight->info.due_us());
     protocol_->add_to(flight->message, hasher);
-    if (with_addresses) hasher.add(flight->info.from, flight->info.to);
   }
-}
-
-void SimNetwork::add_delayed_types_to(Hasher& hasher) const {
-  for (const DelayedType& delayed : delayed_types_) hasher.add(delayed.type.view(), delayed.extra_us);
 }
 
 }  // namespace paxoscope

@@ -6,8 +6,9 @@
 #include <optional>
 #include <vector>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "base/rng.h"
+#include "replica/codec.h"
 #include "replica/command.h"
 #include "replica/key_value.h"
 #include "replica/replica.h"
@@ -38,6 +39,13 @@ struct SimLink {
   /// Returns whether flapping loses a message that is sent at `time_us`.
   bool is_in_outage(TimeUs time_us) const {
     return flap_us != 0 && (time_us - flap_start_us) / flap_us % 2 == 0;
+  }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher,
+                      add(up, loss_permille, duplication_permille, last_deliver_us, flap_us, flap_start_us),
+                      skip(latency));
+    hasher.add(latency.min_us, latency.max_us);
   }
 };
 
@@ -122,14 +130,14 @@ class SimNetwork {
   /// Shifts all times to match EventQueue::postpone().
   void postpone(TimeUs duration_us);
 
-  /// Hashes links and messages. `with_addresses` tells twins apart, since a message names only identities.
-  void add_to(Hasher& hasher, bool with_addresses) const;
-  void add_delayed_types_to(Hasher& hasher) const;
+  void add_to(Hasher& hasher) const;
 
  private:
   struct DelayedType {
     ShortText type;
     TimeUs extra_us;
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(type, extra_us)); }
   };
 
   size_t link_position(ServerId from, ServerId to) const {

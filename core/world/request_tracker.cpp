@@ -217,8 +217,9 @@ void RequestTracker::lose_futures(SimHost& host, const Context& context) {
   context.clients.forget_accepted(host.id);
 }
 
-void RequestTracker::add_to(Hasher& hasher) const {
-  for (const AwaitedResult& awaited : awaited_) hasher.add(awaited.server, awaited.index);
+void RequestTracker::add_to(ServerId server, Hasher& hasher) const {
+  for (const AwaitedResult& awaited : awaited_)
+    if (awaited.server == server) hasher.add(awaited);
 }
 
 }  // namespace paxoscope

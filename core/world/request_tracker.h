@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "base/copied.h"
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "replica/command.h"
 #include "replica/key_value.h"
 #include "replica/protocol_kind.h"
@@ -75,8 +75,8 @@ class RequestTracker {
   /// Ends the futures of a host that crashes, with an unknown outcome (F7).
   void lose_futures(SimHost& host, const Context& context);
 
-  /// Hashes the results that servers still have to compute. Open futures are hashed with their hosts.
-  void add_to(Hasher& hasher) const;
+  /// Hashes the results that wait for this server to apply their entries. The rest only records the past.
+  void add_to(ServerId server, Hasher& hasher) const;
 
  private:
   /// A decided operation whose result its server cannot compute yet, because only a relay has the entries
@@ -86,6 +86,8 @@ class RequestTracker {
     LogIndex index = 0;
     Command command;
     bool answered = false;
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(server, index, command, answered)); }
   };
 
   void apply_decided(SimHost& host, const Context& context);

@@ -1,6 +1,7 @@
 // World: the clock's work — deliveries, timers, clients, disks, and what follows each of them.
 #include "world/world.h"
 
+#include "base/hash_members.h"
 #include "kinds/kinds.h"
 #include "world/placement.h"
 #include "world/signing_clients.h"
@@ -206,30 +207,30 @@ void World::remove_flight(Slot slot, bool by_person, Recorder* recorder) {
 
 uint64_t World::state_hash() const {
   Hasher hasher;
-  hasher.add(now_us(), event(), network_.next_message_id(), clients_.next_proposal(), rng_);
-  hosts_.add_to(hasher, traits());
-  network_.add_to(hasher, marked_ != 0);
-  requests_.add_to(hasher);
-  network_.add_delayed_types_to(hasher);
-  clients_.add_to(hasher);
-  if (!config_.resubmit && protocol_->info().supports.resubmit) hasher.add(2);
-  // Those that the configuration does not know were added on the way.
-  clients_.add_workloads_to(hasher, config_.clients.size());
-  if (traitors_) hasher.add(marked_, *traitors_);
-  if (signing_clients_) hasher.add(*signing_clients_);
+  // The queue holds only what the hosts, the network and the clients have scheduled.
+  PAXO_HASH_MEMBERS(hasher, add(rng_, marked_, network_, hosts_, clients_, traitors_, signing_clients_),
+                    skip(protocol_, kind_, config_, switches_, explain_, line_recorder_, touched_, queue_, requests_, output_, lives_));
+  for (const Host& host : hosts()) requests_.add_to(host.id, hasher);
+  hasher.add(now_us(), event());
+  // Actions can change these settings. One that the protocol ignores is no state.
+  const SupportedOptions& supports = protocol_->info().supports;
+  hasher.add(config_.disk.max_us);
+  if (supports.resubmit) hasher.add(config_.resubmit);
+  if (supports.priorities) hasher.add(config_.priorities);
   return hasher.value();
 }
 
 uint64_t World::server_situation(size_t position) const {
   Hasher hasher = Hasher::timeless();
-  hosts_.add_timeless_state_to(position, hasher);
+  hasher.add(hosts()[position]);
+  requests_.add_to(hosts()[position].id, hasher);
   if (const ServerId id = hosts()[position].id; !is_correct(id)) traitors_->add_situation_to(id, hasher);
   return hasher.value();
 }
 
 uint64_t World::client_situation(size_t position) const {
   Hasher hasher = Hasher::timeless();
-  clients_.add_timeless_state_to(position, hasher);
+  hasher.add(clients()[position]);
   if (signing_clients_) signing_clients_->machine(position).add_to(hasher);
   return hasher.value();
 }

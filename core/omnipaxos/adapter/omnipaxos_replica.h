@@ -110,19 +110,7 @@ class BasicOmniPaxosDurable : public CodedDurable<T, BasicOmniPaxosDurable<T>, o
   }
   void registers(std::vector<HeldValue>&) const override {}
   void describe(const LogWindow& window, ServerView& view) const override;
-  void add_to(Hasher& hasher) const override {
-    const omnipaxos::Storage<T>& kept = storage();
-    const PaxosValues& values = kept.state.values();
-    hasher.add(values.promised, values.accepted, values.decided, values.incarnation,
-               (static_cast<uint64_t>(values.configuration) << 32) | values.members);
-    hasher.add(values.stop, values.named);
-    for (const SealedConfiguration& sealed : values.sealed) hasher.add(sealed);
-    add_options_to(hasher, values.options);
-    hasher.add(kept.log.length());
-    kept.attempts.each(kept.log.trimmed_to() + 1, kept.log.length() + 1, [&](const omnipaxos::AttemptRun& run) { hasher.add(run); });
-    for (LogIndex i = kept.log.trimmed_to() + 1; i <= kept.log.length(); ++i) hasher.add(kept.log.at(i));
-    hasher.add(kept.snapshot);
-  }
+  void add_to(Hasher& hasher) const override { storage().add_to(hasher); }
   /// A decided index of a configuration or a snapshot that is not here yet belongs to their write (C4) and waits for it.
   void learn_decided(const Durable<T>& other) override {
     const omnipaxos::Storage<T>& known = static_cast<const BasicOmniPaxosDurable<T>&>(other).storage();
@@ -268,7 +256,7 @@ class BasicOmniPaxosReplica
   }
   void add_to(Hasher& hasher) const override {
     Base::add_to(hasher);
-    fetch_.add_to(hasher);
+    hasher.add(fetch_, applied_);
   }
   Result<void> compact(LogIndex index, Compaction how) override {
     return how == Compaction::trim ? server_.trim(index) : server_.snapshot(index, how == Compaction::here);

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "omnipaxos/messages/messages.h"
 #include "omnipaxos/reconfiguration/migration.h"
 
@@ -84,10 +84,8 @@ class RelayedFetch {
     });
   }
 
-  /// Adds nothing until something has been requested.
   void add_to(Hasher& hasher) const {
-    if (own_request_.from != 0) hasher.add(wanted_, own_request_.from, own_request_.to);
-    for (const auto& [server, request] : forwarded_) hasher.add(server, request.from, request.to);
+    PAXO_HASH_MEMBERS(hasher, add(wanted_, reporter_, own_request_, forwarded_));
   }
 
  private:
@@ -96,6 +94,8 @@ class RelayedFetch {
     LogIndex to = 0;
     uint64_t round = 0;
     bool operator==(const Request&) const = default;
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(from, to, round)); }
   };
 
   [[nodiscard]] ServerId source(const RelayPosition& here) const {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/hash_members.h"
+
 namespace paxoscope::omnipaxos {
 namespace {
 
@@ -211,23 +213,13 @@ ServerSet BallotLeaderElection::repliers(const std::vector<Heard>& round) const 
   return peers;
 }
 
-/// Links and traces contain this hash, so the values and their order are a stored format.
 void BallotLeaderElection::add_to(Hasher& hasher) const {
-  hasher.add(
-      ballot_, leader_, rules_.has(Switch::P9_promise) ? promised_before_open_round_ : Ballot{}, rejected_,
-      promised_before_open_round_, promised_before_last_round_,
-      (static_cast<uint64_t>(round_) << 32) | elapsed_ticks(),
-      (static_cast<uint64_t>(heard_count_) << 2) | (quorum_connected_ ? 2u : 0u) | (request_due_ ? 1u : 0u));
-  if (disk_stalled_) hasher.add(1);
-  timer_.add_backoff_to(hasher);
-  for (const auto* round : {&open_round_, &last_round_}) {
-    for (const Heard& peer : *round) {
-      hasher.add(peer.ballot, peer.gossip);
-      if (peer.hears) hasher.add(peer.hears);
-      if (peer.path_hops != 0) hasher.add(peer.path);
-      hasher.add((peer.replied ? 2u : 0u) | (peer.quorum_connected ? 1u : 0u));
-    }
-  }
+  PAXO_HASH_MEMBERS(hasher,
+                    add(ballot_, leader_, quorum_connected_, round_, open_round_, last_round_, heard_count_,
+                        request_due_, promised_before_open_round_, promised_before_last_round_, rejected_,
+                        disk_stalled_, timer_, one_way_links_, grace_),
+                    skip(config_, rules_, observer_));
+  hasher.add(config_.priority);
 }
 
 }  // namespace paxoscope::omnipaxos

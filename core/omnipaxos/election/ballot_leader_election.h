@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "omnipaxos/config/config.h"
 #include "omnipaxos/election/election_rules.h"
 #include "omnipaxos/election/one_way_links.h"
@@ -36,6 +36,11 @@ class BallotLeaderElection {
     Ballot path = {};
     uint32_t path_hops = 0;
     Ballot orphaned = {};
+
+    void add_to(Hasher& hasher) const {
+      PAXO_HASH_MEMBERS(hasher,
+                        add(replied, ballot, quorum_connected, gossip, hears, path, path_hops, orphaned));
+    }
   };
 
   enum class Start : uint8_t {
@@ -157,8 +162,6 @@ class BallotLeaderElection {
   bool disk_stalled_ = false;
 
   detail::RoundTimer timer_{config_.election_ticks};
-  // These two are not hashed, so that a run in which they never act keeps the state hash that a release gave
-  // it.
   OneWayLinks one_way_links_;
   StartupGrace grace_;
 };

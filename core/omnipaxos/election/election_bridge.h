@@ -11,9 +11,11 @@
 #include <variant>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "omnipaxos/election/ballot_leader_election.h"
 #include "omnipaxos/election/route_choice.h"
 #include "omnipaxos/sequence_paxos/sequence_paxos.h"
+#include "replica/codec.h"
 #include "storage/disk_watchdog.h"
 
 namespace paxoscope::omnipaxos::detail {
@@ -37,7 +39,6 @@ class ElectionBridge {
 
   [[nodiscard]] const BallotLeaderElection& election() const { return election_; }
   BallotLeaderElection& election() { return election_; }
-  [[nodiscard]] uint32_t unrejected_periods() const { return unrejected_periods_; }
   void report_restart() { observer_.report(ElectionRestarted{election_.leader()}); }
   void keep_notes() {
     observer_.keep_notes();
@@ -111,6 +112,13 @@ class ElectionBridge {
       observer_.report(NotAcceptedSent{rejection});
     }
     rejected_.clear();
+  }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(
+        hasher,
+        add(election_, replies_, rejected_, unrejected_periods_, orphan_reports_, orphan_reports_ballot_),
+        add_clock(watchdog_, length_at_last_round_), skip(rules_, observer_, elects_));
   }
 
  private:

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <utility>
 
+#include "base/hash_members.h"
 #include "base/types.h"
 
 namespace paxoscope::omnipaxos {
@@ -31,6 +32,10 @@ class OneWayLinks {
 
   [[nodiscard]] bool is_one_way(ServerId peer) const {
     return contains(unanswering_.back() & promised_to_ & ~replied_, peer);
+  }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(requested_, replied_, unanswering_, promised_to_));
   }
 
  private:

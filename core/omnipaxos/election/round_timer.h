@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "base/types.h"
 #include "omnipaxos/messages/messages.h"
 #include "replica/late_reply_backoff.h"
@@ -70,7 +70,13 @@ class RoundTimer {
     return false;
   }
 
-  void add_backoff_to(Hasher& hasher) const { backoff_.add_to(hasher); }
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(backoff_),
+                      add_clock(elapsed_, quorum_period_, late_peers_, is_late_peer_connected_, deposed_,
+                                deposed_in_round_),
+                      skip(period_ticks_));
+    hasher.add(round_ticks());  // A deposed leader counts resend timeouts against it.
+  }
 
  private:
   uint32_t period_ticks_;

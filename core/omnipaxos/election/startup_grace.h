@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/ballot.h"
+#include "base/hash_members.h"
 #include "base/types.h"
 
 namespace paxoscope::omnipaxos {
@@ -43,6 +44,10 @@ class StartupGrace {
     const bool is_new = std::exchange(leader_is_new_, false);
     const bool is_alive = replied ? *replied == designated_ : is_new;
     return std::exchange(covers_round_, rounds_left_ > 0) && is_alive && leader == designated_;
+  }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(designated_, started_, rounds_left_, covers_round_, leader_is_new_));
   }
 
  private:

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/ballot.h"
+#include "base/hash_members.h"
 #include "base/types.h"
 #include "storage/memory_sequence.h"
 
@@ -18,6 +19,10 @@ struct Attempt {
   uint64_t counter = 0;
   Ballot tag;
   uint64_t mark = 0;      ///< its proposer has seen every counter below this one settled (F8)
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(proposer, incarnation, counter, tag, mark));
+  }
 };
 
 /// `count` consecutive entries from index `first`, with consecutive counters of one proposer.
@@ -27,10 +32,7 @@ struct AttemptRun {
   Attempt start;
 
   LogIndex end() const { return first + count; }
-  /// Where it ends the next one begins.
-  void add_to(Hasher& hasher) const {
-    hasher.add(first, (static_cast<uint64_t>(start.proposer) << 32) | start.incarnation, start.counter, start.tag);
-  }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(first, count, start)); }
   Attempt at(LogIndex index) const {
     Attempt attempt = start;
     if (attempt.proposer != 0) attempt.counter += index - first;

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "omnipaxos/log/attempts.h"
 #include "omnipaxos/config/rules.h"
 
@@ -17,6 +17,10 @@ struct ProposerRow {
   Ballot tag;                ///< its highest tag in the newest configuration…
   uint64_t last = 0;         ///< …and the last counter with it
   uint64_t mark = 0;         ///< every counter below is settled, and its proposer knows
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(proposer, incarnation, tag, last, mark));
+  }
 };
 
 template <class A> void fields(A& a, ProposerRow& m) { a.id(m.proposer)(m.incarnation, m.tag, m.last, m.mark); }
@@ -71,12 +75,7 @@ class ProposerTable {
     return std::equal(rows_.begin(), rows_.end(), other.rows_.begin(), other.rows_.end(), same);
   }
 
-  void add_to(Hasher& hasher) const {
-    for (const ProposerRow& row : rows_)
-      hasher.add((static_cast<uint64_t>(row.proposer) << 32) | row.incarnation, row.tag, row.last, row.mark);
-    for (const AttemptRun& run : records_)
-      hasher.add(run.first, run.count, (static_cast<uint64_t>(run.start.proposer) << 32) | run.start.counter);
-  }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(rows_, records_)); }
 
  private:
   ProposerRow& row_of(ServerId proposer) {

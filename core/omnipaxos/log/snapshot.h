@@ -5,6 +5,7 @@
 #include <memory>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "omnipaxos/log/proposer_table.h"
 #include "storage/state_of.h"
 #include "storage/stop_sign.h"
@@ -23,9 +24,8 @@ struct Snapshot {
 
   bool is_delta() const { return from != 0; }
   void add_to(Hasher& hasher) const {
-    hasher.add(index << 1 | (has_state ? 1u : 0u), from);
+    PAXO_HASH_MEMBERS(hasher, add(index, from, has_state, proposers, sealed), skip(state));
     StateOf<T>::add_to(state, hasher);
-    proposers.add_to(hasher);
   }
 };
 

@@ -5,6 +5,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "base/hash_members.h"
 #include "omnipaxos/log/attempts.h"
 #include "omnipaxos/log/snapshot.h"
 #include "omnipaxos/log/storage_owner.h"
@@ -45,6 +46,13 @@ struct Storage {
   template <SameLog<T> Other>
   operator Storage<Other, State>() const {
     return {log, attempts, state, snapshot, owner};
+  }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(snapshot), skip(log, attempts, state, owner));
+    hasher.add(state.values(), log.trimmed_to(), log.length());
+    for (LogIndex index = log.trimmed_to() + 1; index <= log.length(); ++index) hasher.add(log.at(index));
+    attempts.each(log.trimmed_to() + 1, log.length() + 1, [&](const AttemptRun& run) { hasher.add(run); });
   }
 };
 

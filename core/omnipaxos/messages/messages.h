@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "base/ballot.h"
+#include "base/hash_members.h"
 #include "base/types.h"
 #include "base/variant_index.h"
 #include "omnipaxos/log/attempts.h"
@@ -20,6 +21,8 @@ struct Session {
   uint32_t incarnation = 0;
   uint32_t counter = 0;
   auto operator<=>(const Session&) const = default;
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(incarnation, counter)); }
 };
 
 struct HeartbeatRequest {
@@ -43,10 +46,6 @@ struct Prepare {
   Ballot accepted;
   LogIndex length = 0;
   LogIndex decided = 0;
-
-  void add_to(Hasher& hasher) const {
-    hasher.add(ballot, accepted, length, decided);
-  }
 };
 
 /// `suffix` holds entries from index `suffix_from` that the leader may lack (P2); `snapshot` stands for all before them
@@ -132,15 +131,6 @@ struct Forward {
   Entries<T> entries;
   StopSignRef stop;       ///< the last of `entries` is this stop-sign
   uint64_t mark = 0;      ///< the proposer has seen every counter below this one settled (F8)
-
-  void add_to(Hasher& hasher) const {
-    tag.add_to(hasher);
-    for (uint64_t value :
-         {uint64_t{proposer}, uint64_t{incarnation}, counter, previous, mark, uint64_t{entries.size()}})
-      hasher.add(value);
-    for (const T& entry : entries) hasher.add(entry);
-    hasher.add(stop);
-  }
 };
 
 /// "Your tag is older than my ballot": only stops the sending (F1). If `promised` equals `tag`, it means "my log is
@@ -228,9 +218,9 @@ inline constexpr size_t kBodyIndex = variant_index<BodyType>(static_cast<const B
 
 namespace detail {
 /// The format is fixed, so `orphaned` travels in the place of `gossip`, which only a disabled rule fills or reads.
-/// It is not hashed, so that a run in which it has no effect keeps the state hash that a release gave it.
 template <class A> void visit_gossip_or_orphaned(A& a, const Ballot& gossip, HeartbeatReply& m) {
-  const Ballot own = gossip || requires { a.hasher(); } ? gossip : m.orphaned;
+  if constexpr (requires { a.hasher(); }) return a.hasher().add(gossip, m.orphaned);
+  const Ballot own = gossip ? gossip : m.orphaned;
   Ballot shared = own;
   a.when(own && !gossip).ballot("Orphaned promise", shared);
   if (shared != own) m.orphaned = shared;

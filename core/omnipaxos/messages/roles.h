@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "base/ballot.h"
+#include "base/hash_members.h"
 #include "base/types.h"
 
 namespace paxoscope::omnipaxos {
@@ -40,6 +41,8 @@ struct LogSummary {
   Ballot accepted;       ///< acceptedRnd: the ballot in which the log was last written.
   LogIndex length = 0;   ///< logIdx
   LogIndex decided = 0;  ///< decidedIdx
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(accepted, length, decided)); }
 };
 
 /// What holds in every run with all rules enabled and no disk lost. A message that contradicts one of these

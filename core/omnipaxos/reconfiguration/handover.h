@@ -7,9 +7,10 @@
 #include <utility>
 #include <vector>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "omnipaxos/config/rule_set.h"
 #include "omnipaxos/messages/messages.h"
+#include "replica/codec.h"
 #include "storage/storage.h"
 
 namespace paxoscope::omnipaxos {
@@ -18,6 +19,8 @@ namespace paxoscope::omnipaxos {
 struct SuccessorState {
   NewConfiguration next;
   ServerSet complete = 0;  ///< Its members that are known to have the sealed log on disk.
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(next, complete)); }
 };
 
 }  // namespace paxoscope::omnipaxos
@@ -106,11 +109,7 @@ class Handover {
   }
 
   void add_to(Hasher& hasher) const {
-    hasher.add(successor_
-                   ? (static_cast<uint64_t>(successor_->next.configuration) << 32) | successor_->complete
-                   : 0);
-    for (const auto& [server, configuration] : confirmations_)
-      hasher.add((static_cast<uint64_t>(server) << 32) | configuration);
+    PAXO_HASH_MEMBERS(hasher, add(successor_, confirmations_), add_clock(log_write_), skip(pid_));
   }
 
  private:

@@ -5,11 +5,13 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "base/hash_members.h"
 #include "omnipaxos/messages/messages.h"
 #include "omnipaxos/reconfiguration/migration.h"
 #include "omnipaxos/reconfiguration/migration_rules.h"
 #include "omnipaxos/sequence_paxos/durable_log.h"
 #include "omnipaxos/shadow_log/shadow_log.h"
+#include "replica/codec.h"
 
 namespace paxoscope::omnipaxos {
 
@@ -18,6 +20,8 @@ struct JoiningState {
   NewConfiguration next;    ///< The configuration whose preceding log is being fetched.
   Migration<T> migration;   ///< The segments, and the donor that each is requested from.
   NewConfiguration newest;  ///< The newest configuration that has been announced. It may come after `next`.
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(next, migration, newest)); }
 };
 
 }  // namespace paxoscope::omnipaxos
@@ -135,6 +139,8 @@ class Joiner {
       append_piece(piece, storage, shadow_log);
     }
   }
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(state_), skip(pid_)); }
 
  private:
   template <class Storage>

@@ -3,9 +3,10 @@
 
 #include <vector>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "omnipaxos/log/attempts.h"
 #include "omnipaxos/log/snapshot.h"
+#include "replica/codec.h"
 #include "storage/entries.h"
 
 namespace paxoscope::omnipaxos {
@@ -26,6 +27,11 @@ class Migration {
     uint32_t turn = 0;    ///< which donor comes next; goes round, so that every donor is tried
     Entries<T> entries;
     AttemptRuns attempts;
+
+    void add_to(Hasher& hasher) const {
+      PAXO_HASH_MEMBERS(hasher,
+                        add(from, to, donor, done, asked_before_last_resend, turn, entries, attempts));
+    }
   };
 
   Migration() = default;
@@ -162,14 +168,8 @@ class Migration {
   LogIndex end() const { return end_; }
 
   void add_to(Hasher& hasher) const {
-    hasher.add(first_, end_, (static_cast<uint64_t>(silent_) << 32) | known_, snapshot_ ? snapshot_->index : 0);
-    if (is_last_round_) hasher.add(uint64_t{1});
-    if (lacking_ != 0) hasher.add(lacking_, resting_);
-    for (const Piece& piece : pieces_) {
-      hasher.add(piece.from, piece.to);
-      hasher.add((static_cast<uint64_t>(piece.turn) << 32) | (static_cast<uint64_t>(piece.donor) << 2) | (piece.done ? 2u : 0u) |
-                 (piece.asked_before_last_resend ? 1u : 0u));
-    }
+    PAXO_HASH_MEMBERS(hasher, add(first_, end_, last_donor_, known_, silent_, lacking_, resting_,
+                                  is_last_round_, donors_, pieces_, snapshot_));
   }
 
  private:

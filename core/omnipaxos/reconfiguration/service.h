@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "omnipaxos/omnipaxos.h"
 #include "omnipaxos/reconfiguration/handover.h"
 #include "omnipaxos/reconfiguration/joiner.h"
@@ -235,18 +236,12 @@ class Service<T, State> {
   const Config& config() const { return config_; }
   const char* broken_fact() const { return instance_ ? instance_->paxos().broken_fact() : nullptr; }
 
-  /// Links and traces contain this hash, so the values and their order are a stored format.
   void add_to(Hasher& hasher) const {
-    hasher.add((static_cast<uint64_t>(configuration()) << 32) | values().members, values().named);
-    for (const SealedConfiguration& sealed : values().sealed) hasher.add(sealed);
-    add_options_to(hasher, values().options);
-    if (instance_)
-      hasher.add(*instance_);
-    else
-      hasher.add(log_length(), storage().snapshot, decided_index(), idle_->shadow_log);
-    hasher.add(joiner_ ? joining()->next.configuration : 0);
-    if (joiner_) hasher.add(joining()->migration);
-    hasher.add(handover_, elapsed_);
+    PAXO_HASH_MEMBERS(
+        hasher,
+        add(instance_, idle_, joiner_, handover_, read_index_, has_lost_disk_, silent_donors_, outbox_),
+        add_clock(elapsed_), skip(config_, options_, rules_, observer_));
+    hasher.add(config_.priority);
   }
 
  protected:
@@ -271,6 +266,11 @@ class Service<T, State> {
   struct Idle {
     StorageType storage;
     ShadowLog<T> shadow_log;
+
+    void add_to(Hasher& hasher) const {
+      // Durable::add_to() hashes the storage.
+      PAXO_HASH_MEMBERS(hasher, add(shadow_log), skip(storage));
+    }
   };
 
   Service(const Config& config, bool member, StorageType storage, const Options& options)

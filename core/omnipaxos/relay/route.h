@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "base/ballot.h"
+#include "base/hash_members.h"
 #include "base/types.h"
 
 namespace paxoscope::omnipaxos {
@@ -13,6 +14,8 @@ struct Route {
   Ballot ballot;      ///< The ballot whose leader it leads to.
   uint32_t hops = 0;  ///< The number of relays on the way.
   bool operator==(const Route&) const = default;
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(next, ballot, hops)); }
 };
 
 }  // namespace paxoscope::omnipaxos

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "omnipaxos/log/storage.h"
 #include "omnipaxos/sequence_paxos/accept_rules.h"
 
@@ -182,17 +182,12 @@ class DurableLog {
     PAXO_ASSERT(log_writes_.empty() || log_writes_.front().write <= log_writes_.back().write);
   }
 
-  /// Hashes everything but the shadow entries and the two lengths on disk.
   void add_to(Hasher& hasher) const {
-    hasher.add(promised(), accepted(), decided(), values().incarnation, values().stop,
-               (static_cast<uint64_t>(values().configuration) << 32) | values().members, length());
-    for (LogIndex index = trimmed_to() + 1; index <= length(); ++index) hasher.add(storage_.log.at(index));
-    const auto distance = [&](uint64_t write) { return write > last_durable() ? write - last_durable() : 0; };
-    hasher.add(storage_.snapshot, distance(storage_.state.written()), durable_decided_,
-               distance(promise_write_), distance(start_write_));
-    for (const LogWrite& pending : log_writes_)
-      hasher.add(distance(pending.write), pending.length, pending.accepted);
-    for (const DecidedWrite& pending : decided_writes_) hasher.add(distance(pending.write), pending.decided);
+    // Durable::add_to() hashes the storage.
+    PAXO_HASH_MEMBERS(hasher,
+                      add(log_writes_, decided_writes_, durable_length_, accepted_length_, durable_decided_),
+                      add_clock(start_write_, promise_write_), skip(storage_));
+    hasher.add_clock(storage_.state.written(), last_durable());
   }
 
  private:
@@ -200,10 +195,14 @@ class DurableLog {
     uint64_t write;
     LogIndex length;
     Ballot accepted;
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(length, accepted), add_clock(write)); }
   };
   struct DecidedWrite {
     uint64_t write;
     LogIndex decided;
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(decided), add_clock(write)); }
   };
 
   PaxosValues& edit() { return storage_.state.edit(); }

@@ -5,8 +5,10 @@
 #include <cstdint>
 #include <utility>
 
+#include "base/hash_members.h"
 #include "omnipaxos/sequence_paxos/compaction.h"
 #include "omnipaxos/sequence_paxos/server_state.h"
+#include "replica/codec.h"
 
 namespace paxoscope::omnipaxos::detail {
 
@@ -16,6 +18,10 @@ struct FollowerDuties {
   bool send_promise = false;
   /// The leader has trimmed entries that this log lacks, so no AcceptSync will come.
   bool is_stranded = false;
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(request_prepare, send_promise, is_stranded));
+  }
 };
 
 /// The follower's latest Accepted since its log was synchronized, and the reasons to send another.
@@ -24,6 +30,10 @@ struct Acknowledgement {
   LogIndex length = 0;
   bool must_repeat = false;  ///< The leader has repeated a message, so the reply may have been lost.
   bool reports_gap = false;
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(was_sent, length, must_repeat, reports_gap));
+  }
 };
 
 /// Promises ballots, and copies the log of the promised ballot's leader.
@@ -167,10 +177,11 @@ class FollowerRole {
   }
 
   [[nodiscard]] const Session& session() const { return session_; }
-  [[nodiscard]] const Prepare& latest_prepare() const { return prepare_; }
   [[nodiscard]] const FollowerDuties& duties() const { return duties_; }
-  [[nodiscard]] const Acknowledgement& acknowledgement() const { return acknowledgement_; }
-  [[nodiscard]] ServerId asked_peer() const { return asked_peer_; }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(session_, prepare_, duties_, acknowledgement_, asked_peer_));
+  }
 
  private:
   static constexpr ServerRole kRole = ServerRole::follower;

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "omnipaxos/relay/route.h"
 #include "omnipaxos/sequence_paxos/server_state.h"
 #include "omnipaxos/shadow_log/forwarding_rules.h"
@@ -87,12 +87,8 @@ class Forwarder {
         OwnReportApplied{report.decided, report.synced, server.shadow_log.ended() - ended});
   }
 
-  /// Adds nothing for a server that has never used a relay. Only the model checker hashes the reported
-  /// ballot.
   void add_to(Hasher& hasher) const {
-    if (route_.next != 0 || reported_index_ != 0)
-      hasher.add(route_.ballot, reported_index_ << 8 | route_.next);
-    if (hasher.is_timeless() && reported_ballot_) hasher.add(reported_ballot_);
+    PAXO_HASH_MEMBERS(hasher, add(route_, must_ask_relay_, reported_index_, reported_ballot_));
   }
 
  private:

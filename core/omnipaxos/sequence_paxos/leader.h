@@ -6,11 +6,13 @@
 #include <optional>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "omnipaxos/sequence_paxos/compaction.h"
 #include "omnipaxos/sequence_paxos/leader_progress.h"
 #include "omnipaxos/sequence_paxos/replicator.h"
 #include "omnipaxos/sequence_paxos/sequencer.h"
 #include "omnipaxos/sequence_paxos/server_state.h"
+#include "replica/codec.h"
 
 namespace paxoscope::omnipaxos::detail {
 
@@ -216,7 +218,6 @@ class LeaderRole {
   }
 
   [[nodiscard]] const LeaderProgress& state() const { return state_; }
-  [[nodiscard]] const Sequencer<T, State>& sequencer() const { return sequencer_; }
   /// Returns the most up-to-date log among the promises, during the prepare phase.
   [[nodiscard]] std::optional<LogSummary> best_log() const {
     return best_promise_ ? std::optional(log_of(*best_promise_)) : std::nullopt;
@@ -233,6 +234,8 @@ class LeaderRole {
     for (const FollowerProgress& follower : state_.followers)
       PAXO_ASSERT(follower.accepted <= server.log.length() && follower.next <= server.log.length() + 1);
   }
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(state_, best_promise_, sequencer_)); }
 
  private:
   static constexpr ServerRole kRole = ServerRole::leader;

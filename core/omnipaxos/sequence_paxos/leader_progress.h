@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "omnipaxos/messages/messages.h"
 #include "omnipaxos/messages/roles.h"
 
@@ -13,6 +14,8 @@ namespace paxoscope::omnipaxos::detail {
 struct Decision {
   LogIndex index = 0;
   bool sync_decided = false;  ///< A write quorum has accepted the adopted log.
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(index, sync_decided)); }
 };
 
 /// How far a leader has brought a follower.
@@ -42,6 +45,8 @@ class DueMessages {
     return true;
   }
 
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(bits_)); }
+
  private:
   uint8_t bits_ = 0;
 };
@@ -54,6 +59,10 @@ struct PromiseRecord {
   /// An Accepted has named this session. That is no FollowerState, because a late Accepted can arrive in any.
   bool is_acknowledged = false;
   bool is_stranded = false;  ///< The log lacks entries that were trimmed without a snapshot.
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(session, log, takes_delta, is_acknowledged, is_stranded));
+  }
 };
 
 /// A leader's view of one follower. An AcceptSync is due only to one that has promised.
@@ -75,6 +84,11 @@ struct FollowerProgress {
   LogIndex durable_decided = 0;
 
   [[nodiscard]] bool has_promised() const { return state != FollowerState::unprepared; }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(id, state, due, promise, next, burst_end, sent, known, has_accepted,
+                                  accepted, accepted_at_last_resend, durable_decided));
+  }
 };
 
 /// A leader's volatile state for one ballot.
@@ -98,6 +112,10 @@ struct LeaderProgress {
     uint32_t count = 1;
     for (const FollowerProgress& follower : followers) count += follower.has_promised() ? 1 : 0;
     return count;
+  }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(ballot, followers, base_ballot, base_length, chosen, sync_decided));
   }
 };
 

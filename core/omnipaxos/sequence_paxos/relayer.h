@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "omnipaxos/relay/relay_rules.h"
 #include "omnipaxos/relay/route.h"
 #include "omnipaxos/sequence_paxos/server_state.h"
@@ -84,14 +84,7 @@ class Relayer {
     if (!guests_.empty()) send_reports(server, out);
   }
 
-  void add_to(Hasher& hasher, ServerSet proposers_with_news) const {
-    for (const Guest& guest : guests_) {
-      const bool is_report_due = guest.has_asked || contains(proposers_with_news, guest.proposer);
-      hasher.add((static_cast<uint64_t>(guest.proposer) << 32) | guest.incarnation,
-                 guest.known_index << 1 | (is_report_due ? 1u : 0u),
-                 guest.trail << kTrailBits | guest.neighbour, guest.silent_periods);
-    }
-  }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(guests_)); }
 
  private:
   /// A trail lists the servers that a message has passed, one byte each, with the latest in the lowest.
@@ -107,6 +100,11 @@ class Relayer {
     uint32_t silent_periods = 0;
     bool has_asked = false;
     Ballot stop_sign_ballot;  ///< The ballot of its relayed stop-sign, until a leader refuses that.
+
+    void add_to(Hasher& hasher) const {
+      PAXO_HASH_MEMBERS(hasher, add(proposer, incarnation, neighbour, trail, known_index, silent_periods,
+                                    has_asked, stop_sign_ballot));
+    }
   };
 
   static bool is_on_trail(uint64_t trail, ServerId server) {

@@ -7,6 +7,7 @@
 #include <utility>
 #include <variant>
 
+#include "base/hash_members.h"
 #include "omnipaxos/sequence_paxos/compaction.h"
 #include "omnipaxos/sequence_paxos/leader_progress.h"
 #include "omnipaxos/sequence_paxos/server_state.h"
@@ -22,6 +23,8 @@ inline constexpr LogIndex kMaxEntriesInFlight = LogIndex{1} << 16;
 struct Batch {
   bool is_held_back = false;  ///< At a leader's last collect(), entries waited for their batch to fill.
   bool must_flush = false;    ///< The timer has fired since.
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(is_held_back, must_flush)); }
 };
 
 /// Turns what a leader owes its followers into messages. It lives for one collect().

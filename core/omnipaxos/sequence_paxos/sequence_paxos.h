@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "base/overloaded.h"
 #include "base/result.h"
 #include "base/text.h"
@@ -17,7 +18,6 @@
 #include "omnipaxos/sequence_paxos/forwarder.h"
 #include "omnipaxos/sequence_paxos/leader.h"
 #include "omnipaxos/sequence_paxos/relayer.h"
-#include "omnipaxos/sequence_paxos/state_hash.h"
 
 namespace paxoscope::omnipaxos::detail {
 
@@ -30,6 +30,8 @@ struct Rejections {
   Ballot deposed_by;
   Ballot to_exceed;        ///< The highest ballot with an unreachable owner, since the election last asked.
   bool is_recent = false;  ///< A NotAccepted has arrived since the election last asked.
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(deposed_by, to_exceed, is_recent)); }
 };
 
 }  // namespace paxoscope::omnipaxos::detail
@@ -310,12 +312,14 @@ class SequencePaxos {
     server_.observer.trace_lines(lines);
     server_.shadow_log.trace_lines(lines);
   }
-  void add_to(Hasher& hasher) const { detail::hash_state(hasher, *this); }
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(
+        hasher, add(server_, follower_, leader_, forwarder_, relayer_, rejections_, batch_, is_designated_),
+        skip(has_work_));
+  }
 
  private:
   friend class detail::ElectionBridge<T, State>;  // It calls act_on_prepare().
-  template <class Paxos>
-  friend void detail::hash_state(Hasher& hasher, const Paxos& paxos);
 
   static constexpr const char* kNoState =
       "the log was trimmed without a snapshot, so no snapshot can be taken here";

@@ -5,9 +5,10 @@
 #include <cstdint>
 #include <vector>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "omnipaxos/sequence_paxos/server_state.h"
 #include "omnipaxos/shadow_log/forwarding_rules.h"
+#include "replica/codec.h"
 
 namespace paxoscope::omnipaxos::detail {
 
@@ -87,11 +88,7 @@ class Sequencer {
     buffered_.clear();
   }
 
-  [[nodiscard]] const std::vector<Forward<T>>& buffered() const { return buffered_; }
-  void add_streams_to(Hasher& hasher) const {
-    for (const Stream& stream : streams_)
-      hasher.add((static_cast<uint64_t>(stream.proposer) << 32) | stream.incarnation, stream.last_counter);
-  }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(ballot_, streams_, buffered_)); }
 
  private:
   /// What this leader has appended for one proposer.
@@ -99,6 +96,8 @@ class Sequencer {
     ServerId proposer = 0;
     uint32_t incarnation = 0;  ///< The newest that is known.
     uint64_t last_counter = 0;
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(proposer, incarnation, last_counter)); }
   };
 
   ShadowLogEntry own_shadow_entry(const Server& server, uint64_t counter) const {

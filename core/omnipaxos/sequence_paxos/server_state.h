@@ -6,11 +6,13 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "omnipaxos/config/config.h"
 #include "omnipaxos/explain/observer.h"
 #include "omnipaxos/messages/messages.h"
 #include "omnipaxos/sequence_paxos/durable_log.h"
 #include "omnipaxos/shadow_log/shadow_log.h"
+#include "replica/codec.h"
 
 namespace paxoscope::omnipaxos::detail {
 
@@ -23,6 +25,8 @@ struct SubmissionCursor {
   void switch_to(const Ballot& other) {
     if (std::exchange(ballot, other) != other) rewind();
   }
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(ballot, next_counter)); }
 };
 
 /// What persist() has added to the entries that count as accepted.
@@ -153,6 +157,13 @@ struct ServerState {
     PAXO_ASSERT(log.trimmed_to() <= log.decided() && log.decided() <= log.length());
     PAXO_ASSERT(chosen <= log.length());
     PAXO_ASSERT(phase != Phase::accept || log.accepted() == log.promised());
+  }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher,
+                      add(log, shadow_log, phase, chosen, sync_decided, submitted, proposers_with_news,
+                          outbox, broken_invariant),
+                      skip(config, rules, observer));
   }
 
  private:

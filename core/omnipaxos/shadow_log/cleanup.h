@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "omnipaxos/log/attempts.h"
 
 namespace paxoscope::omnipaxos {
@@ -103,6 +104,8 @@ class CleanupSchedule {
     runs_ = 0;
     due_to_ = decided;
   }
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(runs_, due_to_)); }
 
  private:
   uint64_t runs_ = 0;

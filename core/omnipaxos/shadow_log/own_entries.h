@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/assert.h"
+#include "base/hash_members.h"
 #include "omnipaxos/shadow_log/shadow_entry.h"
 
 namespace paxoscope::omnipaxos::detail {
@@ -86,6 +87,12 @@ class OwnEntries {
   void assert_invariants() const {
     PAXO_ASSERT(head_ <= entries_.size() && unsettled_ <= entries_.size() - head_);
     PAXO_ASSERT(head_ == entries_.size() || !entries_[head_].settled);
+  }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(first_counter_, unsettled_, last_dropped_ballot_), skip(entries_, head_));
+    hasher.add(end_counter());
+    for (uint64_t counter = first_counter_; counter < end_counter(); ++counter) hasher.add(at(counter));
   }
 
  private:

@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "base/ballot.h"
+#include "base/hash_members.h"
 #include "base/types.h"
 #include "omnipaxos/log/attempts.h"
 
@@ -27,6 +28,8 @@ struct OwnShadowEntry {
   Ballot tag;          ///< Its ballot. It has none until it is first appended or sent.
   LogIndex index = 0;  ///< Its index in the proposer's log. With 0 it is *pending*: not replicated back yet.
   bool settled = false;
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(entry, future, tag, index, settled)); }
 };
 
 enum class Outcome : uint8_t { resolved, cancelled };

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "omnipaxos/explain/observer.h"
 #include "omnipaxos/log/proposer_table.h"
 #include "omnipaxos/shadow_log/cancellation_rules.h"
@@ -296,11 +296,10 @@ class ShadowLog {
   }
 
   void add_to(Hasher& hasher) const {
-    hasher.add(own_.first_counter(), stop_counter_, stop_, next_future_, rejected_ballot_, end_counter());
-    for (uint64_t counter = own_.first_counter(); counter < end_counter(); ++counter) {
-      const OwnShadowEntry<T>& own = own_.at(counter);
-      hasher.add(own.entry, own.future, own.tag, own.index << 1 | (own.settled ? 1u : 0u));
-    }
+    PAXO_HASH_MEMBERS(hasher,
+                      add(pid_, incarnation_, own_, next_future_, resubmits_, rejected_ballot_, stop_,
+                          stop_counter_, cleanup_),
+                      skip(rules_, observer_, keeps_outcomes_, keeps_outcomes_for_trace_, outcomes_));
   }
 
  private:

@@ -386,12 +386,6 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
     if (fresh && start.options.leads_first) replica->fire("election");
     return replica;
   }
-  void add_to(const Envelope& message, Hasher& hasher) const override {
-    BasicRaftProtocol::CodedProtocol::add_to(message, hasher);
-    const raft::Body<T>& body = message.letter.as<raft::Message<T>>().body;
-    if (const auto* request = std::get_if<raft::AppendEntries<T>>(&body)) request->heartbeat_part().add_to(hasher);
-    if (const auto* reply = std::get_if<raft::AppendAnswer>(&body)) reply->beat.add_to(hasher);
-  }
   MessageLabel label(const Envelope& message) const override;
   void describe(const Envelope& message, MessageView& view) const override;
 

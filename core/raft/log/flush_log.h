@@ -1,7 +1,7 @@
 // How much of a log the disk holds, by the writes that are on their way to it.
 #pragma once
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "base/types.h"
 #include "storage/outbox.h"
 
@@ -42,16 +42,14 @@ class FlushLog {
     while (done < pending_.size() && pending_[done].write.done(durable)) last_ = pending_[done++];
     if (done > 0) pending_.erase(pending_.begin(), pending_.begin() + static_cast<std::ptrdiff_t>(done));
   }
-  void add_to(Hasher& hasher) const {
-    hasher.add(last_.length);
-    for (const Flush& flush : pending_)
-      hasher.add(flush.write.number(), flush.length);
-  }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(last_, pending_)); }
 
  private:
   struct Flush {
     Write write;
     LogIndex length;
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(length), add_clock(write)); }
   };
   Flush last_;
   std::vector<Flush> pending_;  ///< oldest first

@@ -1,6 +1,7 @@
 // What a log holds beside its entries: term, kind and proposer of each, as runs; the memberships among them.
 #pragma once
 
+#include "base/hash_members.h"
 #include "base/result.h"
 #include "raft/log/origins.h"
 #include "raft/membership/membership.h"
@@ -26,6 +27,8 @@ struct Mark {
   bool joins(const Mark& other) const {
     return term == other.term && kind == EntryKind::normal && other.kind == EntryKind::normal;
   }
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(term, kind, membership)); }
 };
 
 template <class A> void fields(A& a, Mark& m) { a(m.term, m.kind, m.membership); }
@@ -92,14 +95,11 @@ class MarkLog {
   }
 
   void add_to(Hasher& hasher) const {
-    hasher.add(length_, base_, base_term_);
+    PAXO_HASH_MEMBERS(hasher, add(origins_, length_, base_, base_term_), skip(runs_, open_));
     for (LogIndex position = runs_.trimmed_to() + 1; position <= runs_.length(); ++position) {
       const Run& r = run(position);
-      hasher.add(r.first > base_ ? r.first : base_ + 1,
-                 (static_cast<uint64_t>(r.mark.term) << 8) | static_cast<uint64_t>(r.mark.kind));
-      if (r.mark.membership) r.mark.membership->add_to(hasher);
+      hasher.add(r.first > base_ ? r.first : base_ + 1, r.mark);
     }
-    origins_.add_to(hasher);
   }
 
  private:

@@ -4,6 +4,7 @@
 #include <memory>
 #include <string>
 
+#include "base/hash_members.h"
 #include "base/result.h"
 #include "raft/log/marks.h"
 #include "storage/state_of.h"
@@ -21,6 +22,10 @@ struct RaftValues {
   /// The longest promise to a leader that may still be running (R12). A restarted server keeps it, whatever its new
   /// configuration says.
   uint32_t lease_promise_ticks = 0;
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(term, vote, commit, incarnation, initial, lease_promise_ticks));
+  }
 };
 
 namespace detail {
@@ -75,7 +80,7 @@ struct Snapshot {
   typename StateOf<T>::Type state;
 
   void add_to(Hasher& hasher) const {
-    hasher.add(index, term, *membership);
+    PAXO_HASH_MEMBERS(hasher, add(index, term, membership, membership_index), skip(state));
     StateOf<T>::add_to(state, hasher);
   }
 };
@@ -102,13 +107,9 @@ struct Storage {
   }
 
   void add_to(Hasher& hasher) const {
-    const RaftValues& values = state.values();
-    hasher.add((static_cast<uint64_t>(values.term) << 32) | values.vote, values.commit, values.incarnation);
-    if (values.initial) values.initial->add_to(hasher);
-    if (values.lease_promise_ticks != 0) hasher.add(values.lease_promise_ticks);
-    marks.add_to(hasher);
+    PAXO_HASH_MEMBERS(hasher, add(marks, snapshot), skip(log, state));
+    hasher.add(state.values());
     for (LogIndex i = log.trimmed_to() + 1; i <= log.length(); ++i) hasher.add(log.at(i));
-    if (snapshot) snapshot->add_to(hasher);
   }
 };
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/hash_members.h"
+
 namespace paxoscope::raft {
 
 namespace {
@@ -56,8 +58,7 @@ Servers Membership::everybody() const {
 }
 
 void Membership::add_to(Hasher& hasher) const {
-  for (const Servers* part : {&voters, &outgoing, &learners, &learners_next}) part->add_to(hasher);
-  hasher.add(auto_leave ? 1 : 0);
+  PAXO_HASH_MEMBERS(hasher, add(voters, outgoing, learners, learners_next, auto_leave, number));
 }
 
 Result<Membership> simple_change(const Membership& from, std::span<const Change> changes) {

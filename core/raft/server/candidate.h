@@ -1,6 +1,7 @@
 // The candidate (Figure 2): it asks for votes, and counts them.
 #pragma once
 
+#include "base/hash_members.h"
 #include "raft/server/server_state.h"
 #include "raft/state/election_state.h"
 
@@ -66,6 +67,8 @@ class CandidateRole {
   }
 
   [[nodiscard]] const VoteTally& tally() const { return tally_; }
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(tally_)); }
 
  private:
   VoteTally tally_;

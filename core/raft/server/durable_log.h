@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/hash_members.h"
 #include "raft/config.h"
 #include "raft/log/flush_log.h"
 #include "raft/messages.h"
@@ -83,7 +84,6 @@ class DurableLog {
   }
   [[nodiscard]] bool has_new_term() const { return has_new_term_; }
   [[nodiscard]] bool has_new_log() const { return has_new_log_; }
-  [[nodiscard]] bool has_new_snapshot() const { return has_new_snapshot_; }
   [[nodiscard]] bool has_changes() const { return has_new_term_ || has_new_log_ || has_new_snapshot_; }
 
   // ---- Changes, which the next commit() writes together
@@ -167,6 +167,15 @@ class DurableLog {
   void poll() {
     flush_.reached(last_durable());
     if (older_snapshot_ && is_snapshot_durable()) older_snapshot_ = nullptr;
+  }
+
+  void add_to(Hasher& hasher) const {
+    // Durable::add_to() hashes the storage.
+    PAXO_HASH_MEMBERS(hasher,
+                      add(flush_, has_new_term_, has_new_log_, has_new_snapshot_, older_snapshot_,
+                          membership_, membership_index_),
+                      add_clock(start_write_, term_write_, snapshot_write_), skip(storage_));
+    hasher.add_clock(storage_.state.written(), last_durable());
   }
 
  private:

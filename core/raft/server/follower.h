@@ -7,6 +7,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/hash_members.h"
 #include "raft/server/server_state.h"
 #include "raft/state/pending_acks.h"
 
@@ -110,15 +111,22 @@ class FollowerRole {
 
   [[nodiscard]] LogIndex matched_index() const { return matched_index_; }
 
- private:
-  template <class Owner>
-  friend void hash_state(Hasher& hasher, const Owner& raft);
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(
+        hasher, add(matched_index_, reported_index_, is_reply_due_, due_beat_, pending_replies_, incoming_));
+  }
 
+ private:
   struct IncomingSnapshot {
     LogIndex index = 0;
     Term last_term = 0;
     uint32_t next_part = 0;
     typename StateOf<T>::Type state;
+
+    void add_to(Hasher& hasher) const {
+      PAXO_HASH_MEMBERS(hasher, add(index, last_term, next_part), skip(state));
+      StateOf<T>::add_to(state, hasher);
+    }
   };
 
   // ---- AppendEntries

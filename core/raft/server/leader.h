@@ -6,6 +6,7 @@
 #include <span>
 #include <utility>
 
+#include "base/hash_members.h"
 #include "raft/server/leader_state.h"
 #include "raft/server/read_server.h"
 #include "raft/server/reconfigurer.h"
@@ -149,10 +150,14 @@ class LeaderRole {
 
   [[nodiscard]] const LeaderState<Server>& state() const { return state_; }
   Progress<T>* find(ServerId id) { return state_.find(id); }
-  [[nodiscard]] const std::vector<PendingRead>& pending_reads() const { return reads_.pending(); }
   [[nodiscard]] const Servers* target_voters() const { return reconfigurer_.target(); }
   /// Returns the configuration whose majorities last advanced the commit index, or null.
   [[nodiscard]] const MembershipRef& commit_membership() const { return commit_membership_; }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(state_, reads_, reconfigurer_, commit_membership_, must_step_down_),
+                      add_clock(durable_at_last_collect_));
+  }
 
  private:
   static void raise_match_index(Server& server, Progress<T>& follower, const AppendAnswer& reply) {
@@ -293,7 +298,7 @@ class LeaderRole {
   Reconfigurer<Server> reconfigurer_;
   MembershipRef commit_membership_;
   LogIndex durable_at_last_collect_ = 0;
-  bool must_step_down_ = false;  ///< It is not hashed, because the role ends in the same event.
+  bool must_step_down_ = false;
 };
 
 }  // namespace paxoscope::raft::detail

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "raft/server/server_state.h"
 
 namespace paxoscope::raft::detail {
@@ -51,6 +52,10 @@ struct LeaderState {
       is_heartbeat_due = true;
     }
     followers = std::move(members);
+  }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(followers, is_heartbeat_due, transfer_target, is_timeout_now_due));
   }
 };
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "raft/server/leader_state.h"
 
 namespace paxoscope::raft::detail {
@@ -67,15 +67,15 @@ class ProposalQueue {
     waiting_.clear();
   }
 
-  void add_waiting_to(Hasher& hasher) const {
-    for (const Proposal& proposal : waiting_) hasher.add(proposal.entry, proposal.origin, proposal.hops);
-  }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(waiting_, proposed_)); }
 
  private:
   struct Proposal {
     T entry;
     Origin origin;
     uint32_t hops;
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(entry, origin, hops)); }
   };
 
   Origin next_origin(const Server& server) {

@@ -7,6 +7,7 @@
 #include <optional>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "raft/server/leader_state.h"
 
 namespace paxoscope::raft::detail {
@@ -97,7 +98,7 @@ class ReadServer {
     answer_ready_reads(server, leader);
   }
 
-  [[nodiscard]] const std::vector<PendingRead>& pending() const { return pending_; }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(pending_)); }
 
  private:
   /// Gives the read its index, and returns whether this server is known to have led since then.

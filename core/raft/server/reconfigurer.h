@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "base/result.h"
 #include "raft/server/leader_state.h"
 
@@ -95,6 +96,8 @@ class Reconfigurer {
     server.observer.report(JointCommitted{server.log.membership_index(), server.membership().voters});
     append(server, leader, *leave_joint(server.membership()));
   }
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(target_)); }
 
  private:
   static ChangeInputs change_inputs(const Server& server, const Leader& leader) {

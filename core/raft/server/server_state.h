@@ -5,11 +5,13 @@
 #include <optional>
 #include <utility>
 
+#include "base/hash_members.h"
 #include "raft/explain/observer.h"
 #include "raft/server/durable_log.h"
 #include "raft/state/election_backoff.h"
 #include "raft/state/election_state.h"
 #include "raft/state/read_state.h"
+#include "replica/codec.h"
 #include "storage/outbox.h"
 
 namespace paxoscope::raft::detail {
@@ -130,6 +132,15 @@ struct ServerState {
   void send_after(Write write, ServerId to, Body<T> body) {
     PAXO_ASSERT(!log.has_new_term() && write.number() >= log.term_write().number());
     outbox.send_after(write.number(), {config.id, to, term(), std::move(body)});
+  }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher,
+                      add(promises, log, outbox, role, leader, own_reads, rounds, lease, has_sent_timeout_now,
+                          broken_invariant),
+                      add_clock(now, leader_heard_at, election_timer, backoff),
+                      skip(config, rules, observer, must_replay_log));
+    hasher.add(hears_leader());
   }
 };
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 
 namespace paxoscope::raft {
 
@@ -28,6 +28,8 @@ class LateArrivals {
     return true;
   }
   bool chronic() const { return count_ > kTolerated; }
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(abandoned_, count_)); }
 
  private:
   uint64_t abandoned_ = 0;  ///< 0: nothing was abandoned since the last late arrival.
@@ -96,9 +98,10 @@ class ElectionBackoff {
     return true;
   }
 
-  /// Hashes what is in effect. The counts that lead up to it are left out, like the disk watchdog's.
   void add_to(Hasher& hasher) const {
-    if (doublings_ != 0 || disk_is_slow()) hasher.add(doublings_, disk_is_slow());
+    PAXO_HASH_MEMBERS(hasher,
+                      add_clock(doublings_, replies_, writes_, waited_since_, stable_since_, durable_),
+                      skip(election_ticks_));
   }
 
  private:

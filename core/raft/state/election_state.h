@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "base/assert.h"
+#include "base/hash_members.h"
 #include "base/rng.h"
 #include "raft/membership/quorum.h"
 #include "raft/membership/servers.h"
@@ -28,7 +29,10 @@ class ElectionTimer {
 
   [[nodiscard]] uint32_t elapsed() const { return elapsed_; }
   [[nodiscard]] uint32_t timeout() const { return timeout_; }
-  [[nodiscard]] const Rng& rng() const { return rng_; }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add_clock(elapsed_, timeout_, rng_), skip(min_ticks_));
+  }
 
  private:
   uint32_t min_ticks_;
@@ -58,6 +62,8 @@ class VoteTally {
   }
   [[nodiscard]] const Servers& granted() const { return granted_; }
   [[nodiscard]] const Servers& refused() const { return refused_; }
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(granted_, refused_)); }
 
  private:
   Servers granted_;

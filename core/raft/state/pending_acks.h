@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "base/types.h"
 #include "raft/messages.h"
 
@@ -31,14 +31,14 @@ class PendingAcks {
     std::erase_if(acks_, [persisted](const Ack& ack) { return ack.match <= persisted; });
   }
 
-  void add_to(Hasher& hasher) const {
-    for (const Ack& ack : acks_) hasher.add(ack.match, ack.beat);
-  }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(acks_)); }
 
  private:
   struct Ack {
     LogIndex match = 0;
     HeartbeatPart beat = {};
+
+    void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(match, beat)); }
   };
   std::vector<Ack> acks_;
 };

@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "base/hash_members.h"
 #include "raft/log/storage.h"
 
 namespace paxoscope::raft {
@@ -34,7 +35,7 @@ struct Progress {
   bool caught_up = false;            ///< a round took less than an election timeout
   SnapshotRef<T> snapshot;           ///< on its way
   uint32_t part = 0;                 ///< of it, to be sent next
-  LogIndex next_at_newest_heartbeat = 1;  ///< Only for the pseudo-code: it decides nothing and is not hashed.
+  LogIndex next_at_newest_heartbeat = 1;  ///< Only for the pseudo-code: it decides nothing.
   uint32_t lease_ticks = 0;          ///< The usable length of the promise in its reply to `acked_round` (R12).
   uint64_t promised_until = 0;       ///< The leader's tick until which a lease may rely on this follower.
   LogIndex sent_to = 0;              ///< Without pipelining: the index at which the newest AppendEntries ends.
@@ -54,14 +55,11 @@ struct Progress {
     announced_commit.reset();
   }
   void add_to(Hasher& hasher) const {
-    hasher.add((static_cast<uint64_t>(id) << 8) | static_cast<uint64_t>(mode) << 2 | (paused ? 2u : 0u) | (active ? 1u : 0u));
-    hasher.add(match, next, window, commit_sent, acked_round, heartbeat_round, next_at_heartbeat, part,
-               round_end, round_began << 1 | (caught_up ? 1u : 0u));
-    hasher.add(snapshot ? snapshot->index : 0);
-    if (sent_to != 0) hasher.add(sent_to);
-    if (promised_until == 0) return;
-    hasher.add_clock(lease_ticks);
-    hasher.add_clock(promised_until);
+    PAXO_HASH_MEMBERS(hasher,
+                      add(id, match, next, mode, window, paused, active, commit_sent, acked_round,
+                          heartbeat_round, next_at_heartbeat, round_end, round_began, caught_up, snapshot,
+                          part, lease_ticks, promised_until, sent_to, retry_due),
+                      skip(next_at_newest_heartbeat, announced_commit));
   }
 };
 
@@ -72,6 +70,8 @@ struct PendingRead {
   LogIndex index = 0;   ///< what must be applied
   uint64_t round = 0;   ///< the leader must still lead in this round; 0: it has not committed in its term yet
   bool logged = false;  ///< by the entry `index` instead
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(from, ticket, index, round, logged)); }
 };
 
 /// A read at the server where it was asked.
@@ -79,6 +79,8 @@ struct OwnRead {
   uint64_t ticket = 0;
   LogIndex ready_at = 0;  ///< index + 1 of what must be applied; 0: not known yet
   uint64_t asked_at = 0;  ///< tick + 1 when the leader was asked; 0: ask now
+
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(ticket, ready_at), add_clock(asked_at)); }
 };
 
 }  // namespace paxoscope::raft

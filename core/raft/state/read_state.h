@@ -9,7 +9,7 @@
 
 #include "base/assert.h"
 #include "base/fifo.h"
-#include "base/hash.h"
+#include "base/hash_members.h"
 #include "raft/state/progress.h"
 
 namespace paxoscope::raft {
@@ -60,13 +60,7 @@ class OwnReads {
   }
 
   [[nodiscard]] size_t size() const { return reads_.size(); }
-  [[nodiscard]] uint32_t next_number() const { return next_number_; }
-  void add_reads_to(Hasher& hasher) const {
-    for (const OwnRead& read : reads_) {
-      hasher.add(read.ticket, read.ready_at);
-      hasher.add_clock(read.asked_at);
-    }
-  }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(reads_, next_number_)); }
 
  private:
   Fifo<OwnRead> reads_;
@@ -97,8 +91,8 @@ class HeartbeatRounds {
   [[nodiscard]] std::optional<uint64_t> sent_at(uint64_t round) const {
     return newest_ - round < kRemembered ? std::optional(sent_at_[round % kRemembered]) : std::nullopt;
   }
-  void add_times_to(Hasher& hasher) const {
-    for (const uint64_t sent_at : sent_at_) hasher.add_clock(sent_at);
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(newest_, confirmed_), add_clock(sent_at_));
   }
 
  private:
@@ -126,6 +120,8 @@ class LeaderLease {
     return began_at_tick_0 ? earlier - std::min<uint64_t>(earlier, clock_delay_) : earlier;
   }
 
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(until_, clock_delay_)); }
+
  private:
   uint64_t until_ = 0;
   uint32_t clock_delay_ = 0;
@@ -148,7 +144,10 @@ class LeasePromises {
   [[nodiscard]] bool binds(uint64_t now) const { return now < std::max(inherited_until_, promised_until_); }
   [[nodiscard]] uint32_t stored_ticks() const { return stored_ticks_; }
   [[nodiscard]] uint64_t inherited_until() const { return inherited_until_; }
-  [[nodiscard]] uint64_t promised_until() const { return promised_until_; }
+
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(stored_ticks_, inherited_until_, promised_until_));
+  }
 
  private:
   uint32_t stored_ticks_;

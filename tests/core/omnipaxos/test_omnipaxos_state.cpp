@@ -59,7 +59,7 @@ struct Told {
   void accept(LogIndex from, const Entries<Command>& run) { hear(A, Accept<Command>{kFirst, from, run, runs(from, run), 0, false, {}}); }
   uint64_t hash() const {
     Hasher hasher;
-    server.add_to(hasher);
+    hasher.add(server, server.storage());
     return hasher.value();
   }
 

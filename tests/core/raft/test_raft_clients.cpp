@@ -472,7 +472,7 @@ TEST_SUITE("raft as a value") {
   TEST_CASE("a copy goes its own way, and equal histories have equal hashes") {
     const auto hash_of = [](const TestServer& server) {
       Hasher hasher;
-      server.add_to(hasher);
+      hasher.add(server, server.storage());
       return hasher.value();
     };
     Cluster a(3, {}, true, 5);

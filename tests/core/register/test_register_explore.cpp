@@ -55,8 +55,8 @@ class System {
   }
 
   uint64_t fingerprint() const {
-    Hasher hasher;
-    for (const TestServer& server : servers_) server.add_to(hasher);
+    Hasher hasher = Hasher::timeless();
+    for (const TestServer& server : servers_) hasher.add(server, server.values());
     std::vector<uint64_t> in_flight;
     for (const TestMessage& message : messages_) {
       Hasher one;

@@ -253,7 +253,7 @@ TEST_SUITE("register rules") {
     Cluster c(3, {}, false);
     const auto fingerprint = [&] {
       Hasher hasher;
-      c[1].add_to(hasher);
+      hasher.add(c[1], c[1].values());
       return hasher.value();
     };
     const uint64_t before = fingerprint();
