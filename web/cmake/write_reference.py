@@ -30,11 +30,11 @@ that they include are installed too, but are internal: do not include those, bec
 Names are in the namespace `paxoscope`. Each type and function comes with the first sentence of its comment. The header
 has the signature, a struct's fields and the whole contract."""
 
-# Patterns for the names that C++ makes public, but that only the library itself uses. A name also stands for its members.
+# Patterns for the names that C++ makes public, but that only the library uses. A name also stands for its members.
 INTERNAL = r"""
     (\w+::)?detail
     (.+::)?(fields|broken_fact)
-    Ending::get NodeCore::(?!metrics$|resign$).+
+    NodeCore::(?!metrics$|resign$).+
     native::(StateFiles|read_state_file|stream_state_file|state_file_of)
     omnipaxos::(WritePosition|install_snapshot|deep_copy)
     omnipaxos::OmniPaxos::(next_configuration|release)
