@@ -41,7 +41,6 @@ export interface RunOptions {
   /** For fromBuiltin(): these members of a stored Position help to find its edition if it names none. The run still starts at event 0. */
   event?: number;
   timeUs?: number;
-  stateHash?: string;
 }
 
 export interface Field {

@@ -39,7 +39,7 @@ function editionOf(scenario, text) {
  * @param {Partial<import('./paxoscope.js').Position>} recorded
  * @returns {number[]}
  */
-function fittingEditions(start, {journal, event, timeUs, stateHash}) {
+function fittingEditions(start, {journal, event, timeUs}) {
   const {actions} = splitJournal(journal);
   const runs = [];
   let failure;
@@ -58,9 +58,8 @@ function fittingEditions(start, {journal, event, timeUs, stateHash}) {
   };
   const hasEvent = Number.isSafeInteger(event) && event >= 0;
   const actionTimes = [...actions.matchAll(/^(\d+)@(\d+) /gm)];
-  // A clue that fits neither edition is ignored. State hashes, for example, can change between releases.
+  // A clue that fits neither edition is ignored.
   const clues = [
-    (run) => hasEvent && positionAt(run, event).stateHash === stateHash,
     (run) => hasEvent && positionAt(run, event).event === event && run.position().timeUs === timeUs,
     (run) => actionTimes.every(([, after, time]) => positionAt(run, Number(after) + 1).timeUs === Number(time)),
     (run) => run.edition() === kCurrentEdition && kActionSinceEdition2.test(actions),

@@ -57,10 +57,9 @@ test('a journal of 0.2.0 replays if anything tells its edition, and has a warnin
     return replayed.edition === 2;
   }).length;
   const alone = countRecognized(({seed, journal}) => ({seed, journal}));
-  const timed = countRecognized(({seed, journal, event, timeUs}) => ({seed, journal, event, timeUs}));
   const whole = countRecognized((position) => position);
-  t.diagnostic(`| Recognized of ${recorded.length}: ${alone} by the journal, ${timed} with the event's time, ${whole} with the whole position`);
-  assert.ok(0 < alone && alone < timed && timed <= whole);
+  t.diagnostic(`| Recognized of ${recorded.length}: ${alone} by the journal, ${whole} with the whole position`);
+  assert.ok(0 < alone && alone < whole);
 });
 
 for (const [version, release] of [['0.3.0', '4b5bd5d4'], ['0.4.0', 'a58d9801'], ['0.5.0', '399863af'], ['0.6.0', '6a78ff73']]) {
@@ -78,14 +77,12 @@ for (const [version, release] of [['0.3.0', '4b5bd5d4'], ['0.4.0', 'a58d9801'], 
   });
 }
 
-test('a state hash, the time of an action, or an action that 0.1.0 lacked tells the edition', () => {
+test('the time of an action, or an action that 0.1.0 lacked tells the edition', () => {
   for (const edition of [1, 2]) {
-    const {event, stateHash} = record(kLesson, edition);
-    const byHash = replay(kLesson, {journal: '10 cut A-B\n', event, stateHash});
     // The page records when an action happened between two events.
     const nextEventUs = withRun(kLesson, {edition}, (run) => run.seek(19) && run.position().timeUs);
     const byTime = replay(kLesson, {journal: `18@${nextEventUs - 1} cut A-B\n`});
-    for (const replayed of [byHash, byTime]) assert.deepEqual([replayed.edition, replayed.warning], [edition, undefined]);
+    assert.deepEqual([byTime.edition, byTime.warning], [edition, undefined]);
   }
   assert.equal(replay(kLesson, {journal: '3 byzantine A\n'}).edition, 2);
 });
