@@ -36,13 +36,13 @@ size_t encode_utf8(uint32_t code, char* out) {
 }
 
 size_t valid_utf8_length(std::string_view bytes) {
-  size_t length = 0;
-  for (uint32_t code = 0; length < bytes.size();) {
-    const size_t size = decode_utf8(bytes.substr(length), code);
-    if (size == 0) break;
-    length += size;
-  }
-  return length;
+  std::mbstate_t state = {};
+  const int length = Utf8Converter().length(state, bytes.data(), bytes.data() + bytes.size(), bytes.size());
+  const std::string_view text = bytes.substr(0, static_cast<size_t>(length));
+  // libstdc++ 12 accepts surrogates, which begin with the bytes ED A0 to ED BF.
+  for (size_t at = text.find('\xed'); at != std::string_view::npos; at = text.find('\xed', at + 1))
+    if (static_cast<unsigned char>(text[at + 1]) >= 0xa0) return at;
+  return text.size();
 }
 
 }  // namespace paxoscope
