@@ -202,11 +202,9 @@ Result<void> TraceReader::read_file(std::string_view text, std::vector<TracePart
     return fail(file_names_.back() + " is empty");
   if (text.starts_with("\x1F\x8B"))
     return fail(file_names_.back() + " is compressed; unpack it with gunzip first");
-  if (const auto decoded = decode_text(text); !decoded)
-    return fail(concat(location(file(), decoded.error().line), ": ", decoded.error().text));
   auto parsed = for_each_object(text.substr(0, text.find('\n', text.find_first_not_of(" \t\r\n"))), false,
                                 [](const JsonValue&) { return Result<void>(); });
-  if (!parsed) return parsed;
+  if (!parsed) return fail(parsed.error().text + "; check that the file is a trace, and save it as UTF-8");
   return fail(
       file_names_.back() +
       R"( is not a trace: it must begin with a header such as {"trace":1}, or contain etcd/raft events)");

@@ -71,8 +71,7 @@ void TextInput::decode_chunk(size_t old_size) {
   exhausted_ = true;
   if (!error_.empty()) return;
   const bool is_gzip = offset() == 0 && undecoded_.starts_with("\x1f\x8b");
-  error_ = is_gzip ? "the file is compressed with gzip; use: zcat FILE | paxoscope check-history -"
-                   : text.error().text;
+  error_ = is_gzip ? "the file is compressed with gzip; unpack it with gunzip first" : text.error().text;
   const auto buffered_lines = static_cast<uint32_t>(std::count(buffer_.begin(), buffer_.end(), '\n'));
   undecodable_line_ = line_ + buffered_lines + text.error().line - 1;
 }

@@ -114,18 +114,17 @@ Result<std::string> export_work(std::span<const WorkLibrary::Entry* const> entri
 
 Result<ImportedWork> import_work(std::string_view text, WorkLibrary& library) {
   if (const Result<void> fits = check_work_file_size(text.size()); !fits) return fail(fits.error().text);
-  const std::string_view bytes = text;
   text = without_byte_order_mark(text);
-  std::string_view mark = take_work_line(text);
+  // Only the first line must be text. The items may hold any bytes, and each has its own checksum.
+  const auto first_line = decode_text(take_work_line(text));
+  if (!first_line) return fail(concat("On the first line, ", first_line.error().text, "."));
+  std::string_view mark = *first_line;
   const uint64_t version = take_prefix(mark, kWorkFileMark) ? read_number(mark, UINT32_MAX).value_or(0) : 0;
   if (version > kWorkFileVersion)
     return fail("This file was made by a newer version of Paxoscope. Upgrade to import it.");
   const std::optional<uint64_t> stated = read_number(take_work_line(text), UINT32_MAX);
-  if (version == 0 || !stated) {
-    const auto decoded = decode_text(bytes);
-    if (!decoded) return fail(concat("On line ", decoded.error().line, ", ", decoded.error().text, "."));
+  if (version == 0 || !stated)
     return fail("This file was not exported from My work, or its first two lines are damaged.");
-  }
   std::vector<std::string_view> lines;
   for (std::string_view line; lines.size() <= kMaxWorkFileItems && !(line = take_work_line(text)).empty();)
     lines.push_back(line);

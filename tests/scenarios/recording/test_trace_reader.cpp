@@ -127,7 +127,7 @@ TEST_SUITE("trace reader") {
   TEST_CASE("a malformed or oversized trace gets an error that names the line") {
     const std::string header = jsonl({"{'trace':1}"});
     CHECK(error_of("") == "a.jsonl is empty");
-    CHECK(error_of("\nhello") == "a.jsonl:2: expected one JSON object per line");
+    CHECK(error_of("\nhello").starts_with("a.jsonl:2: expected one JSON object per line"));
     CHECK(error_of("{}").starts_with("a.jsonl is not a trace"));
     CHECK(error_of("{\"trace\":1}\r{}\r") == "a.jsonl:1: lines must end with LF or CRLF, not with CR alone");
     CHECK(error_of(jsonl({"{'trace':5}"})) ==
@@ -167,13 +167,13 @@ TEST_SUITE("trace reader") {
     CHECK(recording->end_us() == 500);
   }
 
-  TEST_CASE("a trace may end inside a character, but must otherwise be UTF-8") {
-    const std::string trace = "{\"trace\":1}\n{\"s\":1,\"k\":\"start\"}\n{\"s\":1,\"k\":\"\xe2\x82";
+  TEST_CASE("a trace may hold any bytes and end inside a character, but UTF-16 is refused") {
+    const std::string trace =
+        "{\"trace\":1,\"protocol\":\"\xff\"}\n{\"s\":1,\"k\":\"start\"}\n{\"s\":1,\"k\":\"\xe2\x82";
     CHECK(open_traces({trace})->last_event() == 1);
-    CHECK(error_of(trace + "\"}\n") ==
-          "a.jsonl:3: the text is not UTF-8 (byte 0xe2); save the file as UTF-8");
-    CHECK(error_of(std::string("\xff\xfe{\0", 4)) ==
-          "a.jsonl:1: the text is not UTF-8 (byte 0xff); save the file as UTF-8");
+    CHECK(
+        error_of(std::string("\xff\xfe{\0", 4)) ==
+        "a.jsonl:1: expected one JSON object per line; check that the file is a trace, and save it as UTF-8");
   }
 
   TEST_CASE("text from a trace stays text") {
