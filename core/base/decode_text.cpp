@@ -37,4 +37,15 @@ std::string_view without_byte_order_mark(std::string_view bytes) {
   return bytes.substr(bytes.starts_with(kMark) ? kMark.size() : 0);
 }
 
+std::string replace_invalid_utf8(std::string_view bytes) {
+  std::string text(bytes.substr(0, valid_utf8_length(bytes)));
+  bytes.remove_prefix(text.size());
+  for (uint32_t code = 0; !bytes.empty();) {
+    const size_t size = decode_utf8(bytes, code);
+    text += size == 0 ? "\uFFFD" : bytes.substr(0, size);
+    bytes.remove_prefix(size == 0 ? 1 : size);
+  }
+  return text;
+}
+
 }  // namespace paxoscope

@@ -10,8 +10,10 @@
 
 #include "base/ascii.h"
 #include "base/assert.h"
+#include "base/decode_text.h"
 #include "base/plain_line.h"
 #include "base/text.h"
+#include "base/utf8.h"
 #include "base/words.h"
 
 namespace paxoscope {
@@ -46,6 +48,24 @@ std::string json_error_cause(std::string_view message) {
     if (const size_t found = message.find(prefix_end); found != std::string_view::npos)
       message.remove_prefix(found + prefix_end.size());
   return plain_line(message.substr(0, kMaxCauseBytes));
+}
+
+/// Escapes U+FFFD instead of each half of a surrogate pair that stands alone, which the library would refuse.
+std::string replace_lone_surrogates(std::string json) {
+  constexpr size_t kEscapeBytes = 6;
+  const auto code_unit_at = [&json](size_t at) -> uint32_t {
+    const std::string_view escape = std::string_view(json).substr(at, kEscapeBytes);
+    return escape.starts_with("\\u") ? parse_integer<uint32_t>(escape.substr(2), 16).value_or(0) : 0;
+  };
+  for (size_t at = json.find('\\'); at != std::string::npos; at = json.find('\\', at + 2)) {
+    const uint32_t code = code_unit_at(at);
+    if (is_code_point(code)) continue;
+    if (code < 0xdc00 && (code_unit_at(at + kEscapeBytes) & 0xfc00U) == 0xdc00)
+      at += kEscapeBytes;
+    else
+      json.replace(at, kEscapeBytes, "\\ufffd");
+  }
+  return json;
 }
 
 }  // namespace
@@ -174,7 +194,9 @@ Result<const JsonValue*> JsonParser::parse_prefix(std::string_view& text) {
   return value;
 }
 
-Result<const JsonValue*> JsonParser::parse_line(std::string_view line) {
+Result<const JsonValue*> JsonParser::parse_line(std::string_view bytes) {
+  const std::string text = replace_lone_surrogates(replace_invalid_utf8(bytes));
+  const std::string_view line = text;
   std::string_view rest = line.substr(std::min(line.find_first_not_of(kJsonBlanks), line.size()));
   if (!rest.starts_with('{')) return fail("expected one JSON object per line");
   const auto invalid = [&](std::string_view cause) {

@@ -62,8 +62,9 @@ class JsonParser {
   /// Parses the value at the start of `text`, and removes it. After an error, `text` starts at the byte that
   /// revealed it.
   Result<const JsonValue*> parse_prefix(std::string_view& text);
-  /// Parses a line that holds one object. A syntax error names its column.
-  Result<const JsonValue*> parse_line(std::string_view line);
+  /// Parses a line that holds one object. A syntax error names its column. Users' programs write such
+  /// lines, so invalid UTF-8 and lone surrogates become U+FFFD instead of being refused.
+  Result<const JsonValue*> parse_line(std::string_view bytes);
 
  private:
   class Builder;

@@ -111,10 +111,7 @@ Result<void> TraceReader::for_each_object(std::string_view text, bool may_be_cut
                                                  ". The events before that point were read."));
       break;
     }
-    if (!json) {
-      const auto decoded = decode_text(line);
-      return error(decoded ? json.error().text : decoded.error().text);
-    }
+    if (!json) return error(json.error().text);
     if (*json == nullptr) {
       if (skipped++ == 0) first_skipped = file_line_;
       continue;

@@ -44,9 +44,21 @@ TEST_CASE("json: a line that is cut anywhere is recognized as cut") {
     CHECK_MESSAGE(error_of(line.substr(0, size)) == "the line ends before its JSON object does", size);
 }
 
+TEST_CASE("json: invalid UTF-8 and lone surrogates in a line become U+FFFD") {
+  JsonParser parser;
+  const auto text_of = [&parser](std::string_view written) {
+    const Result<const JsonValue*> parsed = parser.parse_line(concat("{\"a\":\"", written, "\"}"));
+    return parsed ? std::string((**parsed)["a"].text) : parsed.error().text;
+  };
+  CHECK(text_of("Zo\xeb é") == "Zo\uFFFD é");
+  CHECK(text_of("\xed\xb2\x80") == "\uFFFD\uFFFD\uFFFD");
+  CHECK(text_of(R"(\udc80\udc80\uD800)") == "\uFFFD\uFFFD\uFFFD");
+  CHECK(text_of(R"(\ud800\ud83d\ude00\ud800\u0041)") == "\uFFFD\U0001F600\uFFFDA");
+  CHECK(text_of(R"(\\ud800\\\ud800)") == "\\ud800\\\uFFFD");
+}
+
 TEST_CASE("json: an error names its column and cause") {
-  CHECK(error_of("{\"a\":\"\xff\"}") == "invalid JSON at column 7: invalid string: ill-formed UTF-8 byte");
-  CHECK(error_of(R"({"a":"\ud800"})").starts_with("invalid JSON at column 13: invalid string: surrogate"));
+  CHECK(error_of(R"({"a":"\q"})").starts_with("invalid JSON at column 8: invalid string"));
   CHECK(error_of(R"({"a":1e999})").find("number overflow") != std::string::npos);
   CHECK(error_of(std::string("{} \0", 4)) == "invalid JSON at column 4: unexpected '?' after the object");
 }

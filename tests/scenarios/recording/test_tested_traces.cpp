@@ -98,12 +98,12 @@ TEST_CASE("tested traces: a program's text is spelled out and bounded") {
   }
   const auto recording = open_traces(
       {jsonl({"{'trace':1,'test':{'replay':'a\\nb'}}",
-              "{'s':1,'k':'print','text':'\\u001b[2J\\ta\\r\\n\\u0000é\\u0085'}",
+              "{'s':1,'k':'print','text':'\\u001b[2J\\ta\\r\\n\\u0000é\\u0085\\ud800'}",
               concat("{'s':1,'k':'print','text':'", std::string(999, 'x'), "éé'}"),
               concat("{'s':1,'k':'send','to':2,'m':1,'first':1000000000000,'fields':{", fields,
                      "},'entries':[", entries, "]}")}) +
        story + jsonl({concat("{'k':'violation','m':1,'remarks':[", remarks, "],'stack':'", stack, "'}")})});
-  CHECK(recording->print_text(recording->prints()[0]).starts_with("\\x1b[2J  a\\x0d\\x0a\\x00é"));
+  CHECK(recording->print_text(recording->prints()[0]).starts_with("\\x1b[2J  a\\x0d\\x0a\\x00é \uFFFD"));
   CHECK(recording->print_text(recording->prints()[1]) == std::string(999, 'x') + "…");
   const TestedRun& test = *recording->tested_run();
   const MessageContents contents = recording->contents(test.message);

@@ -179,12 +179,12 @@ TEST_SUITE("trace reader") {
   TEST_CASE("text from a trace stays text") {
     const auto recording =
         open_traces({jsonl({"{'trace':1,'title':'a\\u001b[2J\\nb'}",
-                            "{'s':1,'k':'note','text':'**b** `c` \\ud83d\\ude00 \\u0000.'}",
+                            "{'s':1,'k':'note','text':'**b** `c` \\ud83d\\ude00 \\ud800 \\u0000.'}",
                             "{'s':1,'k':'timer','name':'" + std::string(5000, 'x') + "'}"})});
     CHECK(recording->scenario().title == "a [2J b");
     CHECK(recording->title(2).size() < 230);
     recording->seek(1);
-    CHECK(recording->observe({}).event.notes.at(0).sentence == "* *b* * 'c' \U0001F600  .");
+    CHECK(recording->observe({}).event.notes.at(0).sentence == "* *b* * 'c' \U0001F600 \uFFFD  .");
   }
 
   TEST_CASE("scenarios, traces and histories are told apart") {
