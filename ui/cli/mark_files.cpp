@@ -16,6 +16,9 @@ namespace paxoscope::command {
 namespace {
 
 constexpr size_t kMaxMarkedEntries = 10'000;
+/// The errors of a file that is not UTF-8, without and with something that looks like a code.
+constexpr std::string_view kUndecodableFile = "undecodable-file";
+constexpr std::string_view kUndecodableCodes = "undecodable-codes";
 
 /// A file or directory entry, and what reading it found.
 struct CodeFile {
@@ -35,6 +38,10 @@ std::string document_strings(std::string bytes) {
   std::ranges::replace_if(
       bytes, [](char c) { return static_cast<unsigned char>(c) >= 0x80; }, '?');
   return bytes;
+}
+
+bool is_intact_hand_in(std::string_view code) {
+  return assignment::parse_hand_in(code).has_value();
 }
 
 bool has_only_system_entries(const std::filesystem::path& directory) {
@@ -99,7 +106,10 @@ void import_code_file(CodeFile& file, assignment::Markbook& book) {
     return book.read_codes(read.text, {file.path, file.lms.owner, is_index_page});
   });
   if (!report) {
-    file.is_unreadable = !is_system_entry(file.path);
+    // A file that is not UTF-8 counts as one without a code, unless it is the class's table of codes.
+    const bool is_table = file.lms.is_index && !is_index_page;
+    const std::string_view cause = report.error().id;
+    file.is_unreadable = cause == kUndecodableCodes ? is_table : cause != kUndecodableFile;
     file.problem = report.error().text;
   } else if (report->found_codes()) {
     return;
@@ -122,8 +132,7 @@ void collect_students(const CodeFile& file, std::set<std::string>& students) {
   if (!file.problem.empty() || !std::filesystem::is_regular_file(file.path, ignored)) return;
   const auto content = read_code_file(file.path);
   if (!content) return;
-  const auto is_intact = [](std::string_view code) { return assignment::parse_hand_in(code).has_value(); };
-  for (const grading::PastedCode& code : grading::find_codes(content->text, is_intact))
+  for (const grading::PastedCode& code : grading::find_codes(content->text, is_intact_hand_in))
     if (code.intact) students.insert(assignment::student_key(assignment::parse_hand_in(code.text)->student));
 }
 
@@ -201,8 +210,10 @@ Result<CodeFileText> read_code_file(const std::string& path) {
   if (too_large) return fail("The file is larger than the limit of 1 MB. Split it into smaller parts.");
   if (is_document) return CodeFileText{document_strings(std::move(bytes)), true};
   const auto text = decode_text(bytes);
-  if (!text) return fail(concat("On line ", text.error().line, ", ", text.error().text, "."));
-  return CodeFileText{std::string(*text)};
+  if (text) return CodeFileText{std::string(*text)};
+  const bool has_codes = !grading::find_codes(document_strings(bytes), is_intact_hand_in).empty();
+  return fail_as(has_codes ? kUndecodableCodes : kUndecodableFile,
+                 concat("On line ", text.error().line, ", ", text.error().text, "."));
 }
 
 Result<std::set<std::string>> import_code_files(const std::vector<std::string>& paths,

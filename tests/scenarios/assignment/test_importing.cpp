@@ -314,8 +314,12 @@ TEST_CASE("mark: an LMS's own files are ignored, unless they are all that a stud
     download.add(files.front(), "$1");
     download.add("cy.txt", "$2");
     const std::vector<std::string> extras(files.begin() + 1, files.end() - 1);
-    for (const std::string& name : extras) download.add(name, "Submitted on time");
-    CHECK(download.mark("").exit == 0);
+    // Latin-1, a video, and plain text.
+    for (const std::string& content :
+         {std::string("Zo\xeb"), std::string("\0\0\0 ftypmp42", 12), std::string("Submitted on time")}) {
+      for (const std::string& name : extras) download.add(name, content);
+      CHECK(download.mark("").exit == 0);
+    }
     download.add(files.back(), "Submitted on time");
     CHECK(download.files("rejected") == std::vector{files.back()});
     CHECK(download.files("ignored") == extras);
@@ -388,6 +392,17 @@ TEST_CASE("mark: a file that is not UTF-8 is rejected, unless the system has mad
   CHECK(download.files("ignored") == std::vector<std::string>{"excel.csv", "desktop.ini"});
   CHECK(download.mark("--csv").err.find("windows.csv: On line 2, the text is not UTF-8 (byte 0x8a)") !=
         std::string::npos);
+}
+
+TEST_CASE("mark: a file that is not UTF-8 is rejected if it is a student's only one, or a table of codes") {
+  const Download download;
+  download.add("Al_1_assignsubmission_file/code.txt", "$1");
+  download.add("Al_1_assignsubmission_file/copy.txt", "Zo\xeb $1");
+  download.add("Bo_2_assignsubmission_file/code.txt", "Zo\xeb $2");
+  download.add("grades.csv", "Name,Code\nZo\xeb,$3\n");
+  CHECK(download.files("rejected") ==
+        std::vector<std::string>{"Bo_2_assignsubmission_file/code.txt", "grades.csv"});
+  CHECK(download.files("ignored") == std::vector<std::string>{"Al_1_assignsubmission_file/copy.txt"});
 }
 
 TEST_CASE("mark: a file full of damaged codes gives a short report that counts them all") {
