@@ -203,6 +203,16 @@ TEST_SUITE("link") {
     CHECK(errors >= std::size(links) + 2);
   }
 
+  TEST_CASE("a scenario file's byte order mark does not change its link") {
+    const Folder folder;
+    const auto link_of = [&](const std::string& text) {
+      const std::string file = folder.write("marked.toml", text);
+      return Json::parse(call(folder, "run '" + file + "' --json --print-link").out).at("link");
+    };
+    const std::string text = "title = \"Mine\"\nprotocols = [\"raft\"]\nduration = \"1s\"\n";
+    CHECK(link_of("\uFEFF" + text) == link_of(text));
+  }
+
   TEST_CASE("run --link and --print-link: to the link's event, to the end without one") {
     const Folder folder;
     const std::string file = "'" + source_path("scenarios/leader-crash.toml") + "'";

@@ -165,7 +165,7 @@ struct CertificatesArguments {
 };
 int certificates(const CertificatesArguments& arguments);
 
-/// The file's bytes, or the built-in scenario with this id if there is no such file. Reads no more than the loader would take.
+/// The file's text, or the built-in scenario with this id if there is no such file. Reads no more than the loader would take.
 Result<std::string> read_scenario_file(const std::string& path);
 /// Prints one line on standard error, with control characters escaped. Returns kBadInput.
 int bad_input(const std::string& text);

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "base/decode_text.h"
 #include "base/text.h"
 #include "ui/cli/command.h"
 #include "base/words.h"
@@ -30,7 +31,9 @@ Result<std::string> read_scenario_file(const std::string& path) {
   text.resize(static_cast<size_t>(file.gcount()));
   if (text.size() > kMaxScenarioBytes)
     return fail(path + ":1:1: the file is longer than " + std::to_string(kMaxScenarioBytes) + " bytes");
-  return text;
+  const auto decoded = decode_text(text);
+  if (!decoded) return fail(concat(path, ":", decoded.error().line, ":", decoded.error().column, ": ", decoded.error().text));
+  return std::string(*decoded);
 }
 
 Result<Opened> open_file(const AskedRun& asked) {

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "base/decode_text.h"
 #include "base/text.h"
 #include "scenarios/engine/debug/reload.h"
 #include "scenarios/engine/file/writer.h"
@@ -40,12 +41,14 @@ std::string unused_name(const std::string& id, const std::string& ending) {
   return {};
 }
 
-/// The whole file, at most a little more than a scenario may be long.
+/// Reads a file without its byte order mark, which must not get into links. The loader refuses a text that is too long or
+/// not UTF-8, so that a reload shows the error.
 bool read_file(const std::string& path, std::string& content) {
   std::FILE* file = std::fopen(path.c_str(), "rb");
   if (file == nullptr) return false;
-  content.resize(kMaxScenarioBytes + 1);
+  content.resize(kMaxScenarioBytes + 4);  // A file that is cut here is too long even without its mark.
   content.resize(std::fread(content.data(), 1, content.size(), file));
+  content = std::string(without_byte_order_mark(content));
   const bool read = std::ferror(file) == 0;
   std::fclose(file);
   return read;
