@@ -31,7 +31,7 @@ HEADLESS_MODULE = ("paxoscope.js", "engine.mjs", "engine.wasm", "loader.js", "si
 
 
 def samples_in(language):
-    """Returns each distinct sample, with the name of a page that has it."""
+    """Returns each distinct sample, with the name of the first page that has it. Today's pages come first."""
     names = {code: page.name for page in reversed(SAMPLED_PAGES) for code in page.code(language)}
     return [(name, code) for code, name in names.items()]
 
@@ -100,11 +100,13 @@ class Samples(DocsTest):
         files += (ROOT / "core/omnipaxos/sequence_paxos/follower.h", ROOT / "core/vr/view_change.cpp")
         files += (file for file in (ROOT / "core/paxos").rglob("*") if file.suffix in (".h", ".cpp"))
         sources = [without_indentation(file.read_text(encoding="utf-8")) for file in files]
-        sources += [without_indentation(text) for path, text in upgraded_files().items() if path.startswith("core/")]
+        released = [without_indentation(text) for path, text in upgraded_files().items() if path.startswith("core/")]
+        current_pages = {page.name for page in PAGES}
         self.assertTrue(samples_in("cpp"))
         for name, code in samples_in("cpp") + samples_in("cmake"):
             with self.subTest(name):
-                self.assertTrue(any(without_indentation(code) in source for source in sources), code)
+                quotable = sources if name in current_pages else sources + released
+                self.assertTrue(any(without_indentation(code) in source for source in quotable), code)
 
     def test_no_sample_is_overlooked(self):
         for page in PAGES:
