@@ -171,9 +171,17 @@ class Release001Test(unittest.TestCase):
             result = subprocess.run([PROGRAM, "run", self.directory / f"{name}.toml"], capture_output=True, text=True)
             self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
 
-    def test_links_open_at_their_event(self):
-        for link in (self.directory / "links.txt").read_text().split():
-            self.assertRegex(link, rf"[?&]at={run_summary('--link', link)['events']}\b")
+    def test_links_open_at_the_same_moment(self):
+        # The protocol, event, time and decided indexes. The fixture has only the links, so these are a later build's.
+        expected = [
+            ("omnipaxos", 929, 1_221_409, [30, 29, 30, 29, 29]),
+            ("omnipaxos", 40, 221_393, [2, 2, 2]),
+            ("raft", 222, 993_939, [1, 1, 1]),
+        ]
+        for link, moment in zip((self.directory / "links.txt").read_text().split(), expected, strict=True):
+            summary = run_summary("--link", link)
+            decided = [server["decided"] for server in summary["servers"]]
+            self.assertEqual((summary["protocol"], summary["events"], summary["time_us"], decided), moment, link)
 
 
 class Release002Test(ReleaseChecks, unittest.TestCase):
