@@ -8,7 +8,6 @@
 
 #include "base/hash.h"
 #include "base/text.h"
-#include "base/words.h"
 #include "node/platform/output_file.h"
 #include "node/platform/private_file.h"
 #include "trace/limits.h"
@@ -33,17 +32,14 @@ std::string read_trace_block(std::ifstream& file, uint64_t offset, uint64_t size
   return block;
 }
 
-/// Only a header that this library has written can match, so a search for its two members is enough. A
-/// program that writes traces thus needs no JSON parser.
+/// Searches for the two members as header_line() writes them, so that tracing needs no JSON parser.
 bool is_header_of_earlier_start(std::string_view line, uint64_t directory, uint32_t incarnation) {
-  constexpr std::string_view kIncarnationKey = R"(,"incarnation":)";
-  if (!line.starts_with(R"({"trace":)") || !line.ends_with('}') ||
-      line.find(trace_directory_member(directory)) == std::string_view::npos)
-    return false;
-  const size_t key = line.find(kIncarnationKey);
-  std::string_view rest = key == std::string_view::npos ? "0" : line.substr(key + kIncarnationKey.size());
-  const uint32_t earlier = parse_integer<uint32_t>(take_field(rest, ",}")).value_or(incarnation);
-  return earlier < incarnation && incarnation - earlier < traces::kMaxStartsPerFile;
+  for (uint32_t age = 1; age <= incarnation && age < traces::kMaxStartsPerFile; ++age) {
+    const std::string members =
+        concat(R"("incarnation":)", incarnation - age, trace_directory_member(directory));
+    if (line.find(members) != std::string_view::npos) return true;
+  }
+  return false;
 }
 
 /// Returns the size of the file's whole lines if it can be continued, and otherwise 0.
