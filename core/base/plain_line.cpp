@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "base/hash.h"
+#include "base/hex.h"
 #include "base/utf8.h"
 
 namespace paxoscope {
@@ -46,7 +46,7 @@ std::string json_string_literal(std::string_view text) {
     if (character.code == '\n')
       literal += "\\n";
     else if (character.is_control())
-      literal += "\\u" + hex16(character.code).substr(12);
+      literal += "\\u" + to_hex(character.code, 4);
     else
       literal += character.utf8;
   }

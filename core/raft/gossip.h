@@ -45,7 +45,7 @@ class Gossip {
   static constexpr size_t kMaxContacts = 64;  ///< Further contacts are ignored.
   static constexpr size_t kMaxAddress = 256;  ///< In bytes. Longer addresses are ignored.
 
-  /// `own.server` is 0 until the server has an id, and `own.version` must rise when the address changes.
+  /// `own.server` is 0 for a server without an id, and `own.version` must rise when the address changes.
   /// `seeds` are the first addresses to try and may include the server's own. It starts one exchange every
   /// `interval_ticks`.
   Gossip(Contact own, std::vector<std::string> seeds, uint32_t interval_ticks, uint64_t seed)
@@ -69,11 +69,6 @@ class Gossip {
     if (term < term_ || leader == 0) return;
     term_ = term;
     leader_ = leader;
-  }
-  /// Starts to announce this server under the id that the cluster assigned.
-  void take_id(ServerId server) {
-    own_.server = server;
-    store(own_);
   }
   std::vector<GossipMessage> take_outgoing() { return std::exchange(outgoing_, {}); }
 

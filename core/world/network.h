@@ -96,7 +96,6 @@ class SimNetwork {
   std::optional<Slot> find(uint64_t message_id) const;
   /// Finds the message that an action names, either by its ID or as the newest of its type on a link.
   std::optional<Slot> find(const Action& action) const;
-  uint64_t next_message_id() const { return next_message_id_; }
   /// Returns whether a delivery was cancelled, because its message is gone, parked or rescheduled.
   bool is_stale(const ScheduledEvent& delivery) const {
     const std::optional<SimFlight>& flight = slots_[delivery.position];

@@ -33,7 +33,6 @@ struct DesktopOptions {
   std::string program;      ///< The path of the running program.
   bool resumes = false;
   bool restarts = false;    ///< The program restarts and resumes when its file changes.
-  bool help = false;
 };
 
 }  // namespace paxoscope::ui

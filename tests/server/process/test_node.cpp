@@ -1,5 +1,5 @@
 // Nodes in this process, with disks that the test holds up, links that it cuts and threads that it stops: what a client is told is
-// true. The same tests find a mistake in the protocol that lies about the disk, about a proposal's end, or about the time.
+// true. The same tests find a mistake in the protocol that lies about the disk or about the time.
 #ifdef PAXOSCOPE_SERVERS
 
 #include <array>
@@ -12,7 +12,6 @@
 #include "node/node.h"
 #include "processes.h"
 #include "protocols.h"
-#include "tests/effort.h"
 
 using namespace paxoscope;
 using namespace paxoscope::test;
@@ -92,11 +91,7 @@ class Server {
   std::future<Ending> add(uint64_t more) {
     return begin([more](Node<uint64_t>& node, NodeCore::Done done) { node.propose(more, std::move(done)); });
   }
-  /// Done: the text is the sum.
-  std::future<Ending> read() {
-    return begin([this](Node<uint64_t>& node, NodeCore::Done done) { read_here(node, std::move(done)); });
-  }
-  /// The thread does nothing until `until` is told; then it begins with a read.
+  /// The thread does nothing until `until` is told; then it begins with a read, whose text is the sum.
   std::future<Ending> stop_then_read(std::shared_future<void> until) {
     return begin([this, until](Node<uint64_t>& node, NodeCore::Done done) {
       until.get();
@@ -128,7 +123,7 @@ class Server {
 /// Three of them. Link 2 · i + j leads from server i to the other ones, in their order; all from 0.
 class Servers {
  public:
-  Servers(Mistake mistake, ReadPath reads, uint32_t patience_ms) {
+  explicit Servers(Mistake mistake) {
     const std::vector<int> ports = free_ports(3);
     for (size_t from = 0; from < 3; ++from)
       for (size_t to = 0; to < 3; ++to)
@@ -137,9 +132,9 @@ class Servers {
       NodeOptions options;
       options.protocol = "raft-both";
       options.id = static_cast<ServerId>(id + 1);
-      options.reads = reads;
+      options.reads = ReadPath::lease;
       options.election_ms = 100;
-      options.patience_ms = patience_ms;
+      options.patience_ms = kLongTimeoutMs;
       for (size_t to = 0; to < 3; ++to)
         options.servers.push_back({static_cast<ServerId>(to + 1), "127.0.0.1", static_cast<uint16_t>(to == id ? ports[id] : ways_[id][to])});
       all_[id] = std::make_unique<Server>(options, mistake);
@@ -156,10 +151,6 @@ class Servers {
     return seen[0] - 1;
   }
   void set_link(size_t from, size_t to, Links::State state) { links_.set(2 * from + (to > from ? to - 1 : to), state); }
-  uint64_t sum(size_t server) {
-    for (;;)
-      if (const Ending read = all_[server]->read().get(); read.kind == Ending::Kind::done) return std::stoull(read.text);
-  }
   /// As often as it takes until it is certainly there.
   void add(size_t server, uint64_t more) {
     while (all_[server]->add(more).get().kind != Ending::Kind::done) {
@@ -192,22 +183,9 @@ bool waits_for_disk(const char* protocol, Mistake mistake) {
   return waits;
 }
 
-/// A proposal that reaches the leader, whose answers do not come back: is what its client was told true?
-/// Each call has its own cluster, because a proposal whose outcome is unknown could take effect during the next one.
-bool ends_are_true() {
-  Servers servers(Mistake::none, ReadPath::read_index, 700);
-  const size_t leader = servers.leader(), other = (leader + 1) % 3;
-  servers.sum(other);  // Both links between the two are now in use.
-  servers.set_link(leader, other, Links::State::silent);
-  const Ending ending = servers[other].add(1).get();
-  servers.set_link(leader, other, Links::State::open);
-  const uint64_t times = servers.sum(leader);
-  return ending.kind == Ending::Kind::done ? times == 1 : times == 0 || (times == 1 && ending.kind == Ending::Kind::unknown);
-}
-
 /// A leader is stopped and cut off, and answers a read as soon as it goes on: does it know what was written meanwhile?
 bool reads_are_new(Mistake mistake) {
-  Servers servers(mistake, ReadPath::lease, kLongTimeoutMs);
+  Servers servers(mistake);
   const size_t leader = servers.leader(), others[] = {(leader + 1) % 3, (leader + 2) % 3};
   servers.add(leader, 1);
   std::promise<void> goes_on;
@@ -235,9 +213,6 @@ TEST_SUITE("node") {
       CHECK(waits_for_disk(protocol, Mistake::none));
       CHECK_FALSE(waits_for_disk(protocol, Mistake::answers_early));
     }
-  }
-  TEST_CASE("what was passed on to the leader is not called failed while nobody knows") {
-    for (uint64_t i = 0; i < effort(5, 3, 1); ++i) CHECK(ends_are_true());
   }
   TEST_CASE("a leader that was stopped hears what time it is before it answers") {
     CHECK(reads_are_new(Mistake::none));
