@@ -85,11 +85,17 @@ class LateReplyBackoff {
     stable_ticks_ = 0;
   }
 
+  /// Returns whether late replies have left a trace that can change the next factor.
+  bool is_adapting() const { return failures_ != 0 || has_grown_; }
+
   void add_to(Hasher& hasher) const {
     PAXO_HASH_MEMBERS(hasher, add(factor_),
                       add_clock(failures_, stable_ticks_, steady_ticks_, heartbeat_at_, needed_ticks_,
                                 needed_before_ticks_, has_late_reply_, has_grown_),
                       skip(base_ticks_));
+    // In other states, the factor changes only after kFirstFailures more timeouts, which takes time.
+    if (is_adapting())
+      hasher.add(failures_, needed_ticks_, needed_before_ticks_, has_late_reply_, has_grown_);
   }
 
  private:

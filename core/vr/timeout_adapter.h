@@ -19,7 +19,7 @@ class TimeoutAdapter {
   void leave_view(ServerState& server);
 
   void add_to(Hasher& hasher) const {
-    PAXO_HASH_MEMBERS(hasher, add(newest_vote_), add_clock(view_began_at_, suspected_view_, newest_log_));
+    PAXO_HASH_MEMBERS(hasher, add(view_began_at_, suspected_view_, newest_vote_, newest_log_));
   }
 
  private:

@@ -99,8 +99,8 @@ class Vr {
   void add_to(Hasher& hasher) const {
     PAXO_HASH_MEMBERS(hasher, add(server_, proxy_, primary_, view_change_, recovery_, transfer_),
                       add_clock(timeout_adapter_));
-    // Late votes are answered only while the timeout is lengthened.
-    if (server_.backoff.factor() > 1) hasher.add(timeout_adapter_);
+    // The adapter decides the next factor, and answers late votes while the timeout is lengthened.
+    if (server_.backoff.is_adapting()) hasher.add(timeout_adapter_);
   }
 
  private:

@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -11,7 +12,9 @@
 #include "protocols.h"
 #include "raft/service.h"
 #include "replica/codec.h"
+#include "replica/late_reply_backoff.h"
 #include "tests/effort.h"
+#include "vr/vr.h"
 
 namespace paxoscope::state_hash_test {
 
@@ -86,6 +89,38 @@ TEST_CASE("state hash: a Raft read's deadline counts in a run, but not in the mo
   REQUIRE(late.read_command().has_value());
   CHECK(hash_of(early) != hash_of(late));
   CHECK(checker_hash(early) == checker_hash(late));
+}
+
+TEST_CASE("state hash: a backoff that is adapting includes what decides its next factor") {
+  LateReplyBackoff backoff(10);
+  std::set<uint64_t> hashes = {checker_hash(backoff)};
+  const auto is_new = [&] { return hashes.insert(checker_hash(backoff)).second; };
+  for (uint32_t failure = 0; failure < LateReplyBackoff::kFirstFailures; ++failure) {
+    backoff.record_late_reply();
+    backoff.record_failure();
+    CHECK(is_new());
+  }
+  backoff.relax();  // The factor is 1 again, but two failures would now raise it.
+  CHECK(is_new());
+  backoff.record_late_reply();
+  CHECK(is_new());
+  backoff.record_late_reply(50);
+  CHECK(is_new());
+}
+
+TEST_CASE("state hash: a VR replica that is adapting includes when its view change began") {
+  vr::Vr early({.id = 1, .members = server_bit(1) | server_bit(2) | server_bit(3)}, vr::Storage());
+  early.change_view();
+  early.change_view();
+  early.handle({.from = 2, .to = 1, .body = vr::StartViewChange{early.values().view - 1}});  // It is late.
+  early.tick(early.timeout_ticks() / 2);
+  vr::Vr late = early;
+  early.change_view();
+  early.tick(1);
+  late.tick(1);
+  late.change_view();
+  // Whether the next view change counts as a failure depends on how long this one has lasted.
+  CHECK(checker_hash(early) != checker_hash(late));
 }
 
 /// Returns one of the model checker's moves, which may be impossible at the moment.
