@@ -34,6 +34,8 @@ struct Hello {
       "runs a release older than 0.6.0, which cannot work with this one; stop it, and start it with the new "
       "release";
 
+  /// Detects only releases up to 0.3.0. Servers of 0.4.0 and 0.5.0 set the same flags as those of 0.6.0, so
+  /// the operator must stop them.
   bool is_supported() const { return (incarnation & kRequiredFlags) == kRequiredFlags; }
   bool is_since_0_7() const { return (incarnation & kSince07) != 0; }
   bool awaits_restore() const { return (incarnation & kAwaitsRestore) != 0; }
