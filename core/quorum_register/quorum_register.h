@@ -109,6 +109,7 @@ class QuorumRegister {
   /// Reports executed pseudo-code lines to `lines`.
   void trace_lines(LineTracer lines) { server_.observer.trace_lines(lines); }
 
+  /// Hashes the volatile state, but not the contents of storage().
   void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(server_, responder_, coordinator_)); }
 
  private:

@@ -311,6 +311,7 @@ class Raft {
   }
   /// Returns Config::election_ticks, or a multiple of it while replies arrive late (R17).
   uint32_t min_election_ticks() const { return server().backoff.min_timeout(); }
+  /// Hashes the volatile state, but not the contents of storage().
   void add_to(Hasher& hasher) const {
     PAXO_HASH_MEMBERS(hasher, add(server_, follower_, candidate_, leader_, proposals_),
                       add_clock(heartbeat_elapsed_, watchdog_, length_at_last_check_), skip(heard_count_));

@@ -147,6 +147,7 @@ class Service {
   }
   size_t proposals_waiting() const { return placed_.size() + on_their_way_; }
   size_t unsettled() const { return proposals_waiting() + reads_.size(); }
+  /// Hashes the volatile state, but not the contents of storage().
   void add_to(Hasher& hasher) const {
     PAXO_HASH_MEMBERS(hasher,
                       add(server_, placed_, forwarded_, on_their_way_, reads_, next_number_, looked_,

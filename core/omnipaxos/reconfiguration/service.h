@@ -236,6 +236,7 @@ class Service<T, State> {
   const Config& config() const { return config_; }
   const char* broken_fact() const { return instance_ ? instance_->paxos().broken_fact() : nullptr; }
 
+  /// Hashes the volatile state, but not the contents of storage().
   void add_to(Hasher& hasher) const {
     PAXO_HASH_MEMBERS(
         hasher,
