@@ -66,7 +66,7 @@ namespace detail {
 template <class A> concept ReadingArchive = requires { requires A::kReads; };
 
 /// Visits the members of `owner`, and its options unless they are the default. Options come after a version mark that takes
-/// the members' place. No configuration has that many members, so a release without options refuses the bytes.
+/// the members' place. No configuration has that many members, so a reader can tell the two forms apart.
 template <class A, class Owner>
 void visit_members_and_options(A& a, ServerSet& members, Owner& owner) {
   constexpr ServerSet kOptionsMark = ~ServerSet{0};

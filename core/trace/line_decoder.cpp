@@ -470,7 +470,7 @@ ReportedEntry LineDecoder::decode_entry(const JsonValue& json) {
   entry.epoch = epoch(json["epoch"]).value_or(Epoch{});
   entry.stop_sign = flag(json["stop_sign"]);
   entry.decided = flag(json["decided"]);
-  // Servers before 0.4.0 label a stop-sign as a no-op, and may share a cluster with newer ones.
+  // Stored traces from before 0.4.0 label a stop-sign as a no-op.
   if (entry.stop_sign && texts_.raw(entry.label) == kEmptyEntry) entry.label = texts_.intern(kStopSignLabel);
   if (version_ < kDetailedFormatVersion) return entry;
   entry.shadow = attempt(json["shadow"]);

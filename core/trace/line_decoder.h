@@ -81,8 +81,7 @@ class LineDecoder {
   UnknownNames& unknown_;
   ProtocolLookup find_protocol_;
   bool keeps_display_texts_ = true;
-  /// A wrong value is only a warning. Released versions ignored the keys of tested runs, so a valid trace may
-  /// use them for something else.
+  /// A wrong value is only a warning. A stored trace may use the keys of tested runs for something else.
   bool lenient_ = false;
   std::string error_;
   ServerId own_server_ = 0;

@@ -179,8 +179,8 @@ class StorageFormat {
     std::string_view rest;  ///< The payload from the first entry on.
   };
 
-  /// Takes the place of the number of sealed configurations if the codec's encoding of the values follows. A
-  /// release without ConfigurationOptions refuses such a record, because it cannot hold that many.
+  /// Takes the place of the number of sealed configurations if the codec's encoding of the values follows. No
+  /// record holds that many, so a reader can tell the two forms apart.
   static constexpr uint32_t kOptionsMark = UINT32_MAX;
 
   static bool has_options(const PaxosValues& values) {

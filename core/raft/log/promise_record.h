@@ -1,7 +1,7 @@
 // How a server's write-ahead log stores RaftValues::lease_promise_ticks.
 //
 // The record follows the encoded Storage, or the encoded changes to it, and starts with a version mark. It is
-// absent if there is nothing to record, so a server that never used leases writes the format of 0.1.0.
+// absent if the promise has not changed, as in every log of a server that has never used leases.
 #pragma once
 
 #include <cstdint>
