@@ -8,6 +8,8 @@
 #include "multipaxos/multipaxos.h"
 #include "multipaxos/preload.h"
 #include "multipaxos/slot_changes.h"
+#include "multipaxos/stall_rules.h"
+#include "multipaxos/subjects.h"
 #include "replica/further_invariants.h"
 #include "replica/coded.h"
 #include "replica/command.h"
@@ -201,7 +203,9 @@ class BasicMultiPaxosProtocol final
               .message_classes = kClasses,
               .short_name = candidates_beat ? nullptr : "Quiet Multi-Paxos",
               .sends_to_itself = false,
-              .further_invariants = kChosenInvariants},
+              .further_invariants = kChosenInvariants,
+              .stall_rules = multipaxos::kStallRules,
+              .subjects = &multipaxos::kSubjects},
         candidates_beat_(candidates_beat) {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<T>> empty() const override {

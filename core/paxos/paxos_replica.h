@@ -3,6 +3,7 @@
 
 #include "kinds/kinds.h"
 #include "paxos/paxos.h"
+#include "paxos/stall_rules.h"
 #include "replica/further_invariants.h"
 #include "replica/coded.h"
 #include "replica/initial_state.h"
@@ -131,7 +132,8 @@ class PaxosProtocol final : public CodedProtocol<Command, paxos::Message, PaxosD
                                     .textbook = &paxos::textbook(),
                                     .message_classes = kClasses,
                                     .sends_to_itself = false,
-                                    .further_invariants = kChosenInvariants};
+                                    .further_invariants = kChosenInvariants,
+                                    .stall_rules = paxos::kStallRules};
     return kInfo;
   }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<PaxosDurable>(paxos::Paxos::State()); }

@@ -10,6 +10,7 @@
 #include "pbft/message_view.h"
 #include "pbft/server.h"
 #include "pbft/server_view.h"
+#include "pbft/stall_rules.h"
 #include "replica/coded.h"
 #include "replica/further_invariants.h"
 
@@ -211,7 +212,8 @@ class PbftProtocol final : public CodedProtocol<Command, Message, PbftDurable, S
       .narration = narration(),
       .textbook = &textbook(),
       .sends_to_itself = false,
-      .further_invariants = kChosenInvariants};
+      .further_invariants = kChosenInvariants,
+      .stall_rules = kStallRules};
 };
 
 }  // namespace

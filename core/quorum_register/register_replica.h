@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "kinds/kinds.h"
 #include "quorum_register/quorum_register.h"
+#include "quorum_register/stall_rules.h"
 #include "replica/coded.h"
 #include "replica/command.h"
 #include "replica/key_value.h"
@@ -182,7 +183,8 @@ class RegisterProtocol final : public CodedProtocol<Command, RegisterMessage, Re
               .extension = local_reads ? "local reads" : nullptr,
               .textbook = &quorum_register::textbook(local_reads),
               .message_classes = kClasses,
-              .sends_to_itself = false} {}
+              .sends_to_itself = false,
+              .stall_rules = quorum_register::kStallRules} {}
 
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<RegisterDurable>(RegisterStorage(true)); }

@@ -9,10 +9,12 @@
 #include "replica/invariant.h"
 #include "replica/message_facts.h"
 #include "replica/protocol_words.h"
+#include "replica/stall_rules.h"
 
 namespace paxoscope {
 
 struct ProtocolKind;  // replica/protocol_kind.h
+struct SubjectCatalogue;  // replica/subjects.h
 struct TextbookInfo;  // replica/textbook.h
 
 struct ProtocolTraits {
@@ -104,6 +106,9 @@ struct ProtocolInfo {
   bool sends_to_itself = true;
   /// The IDs of built-in invariants that apply besides those of its kind; see replica/further_invariants.h.
   std::span<const char* const> further_invariants = {};
+  /// The rules that turn an obstacle into a stall, with the most specific first. Without them, a stall's cause is unknown.
+  std::span<const StallRule> stall_rules = {};
+  const SubjectCatalogue* subjects = nullptr;  ///< What its story tells; null if it has no story.
 
   bool has_timer(std::string_view timer) const {
     for (const char* one : timers)

@@ -2,11 +2,8 @@
 #pragma once
 
 #include <cstdint>
-#include <span>
 
 namespace paxoscope {
-
-struct ProtocolInfo;  // replica/protocol_info.h
 
 /// A state that generic code can recognize in a trial run. Each concerns some servers that could otherwise
 /// lead, and most concern others that are in their way.
@@ -35,9 +32,5 @@ struct StallRule {
   const char* rule;  ///< The ID of the rule that turns the obstacle into a stall.
   const char* text;  ///< One sentence that states the relevant part of that rule.
 };
-
-/// Returns the rules that the protocol's directory lists in its stall_rules.h, with the most specific first.
-/// They are empty for a protocol that has none.
-std::span<const StallRule> stall_rules_of(const ProtocolInfo& protocol);
 
 }  // namespace paxoscope

@@ -6,8 +6,6 @@
 
 namespace paxoscope {
 
-struct ProtocolInfo;  // replica/protocol_info.h
-
 /// Each subject has a view of its own in the lab.
 enum class Subject : uint8_t { election, leader_change, logs, futures, reconfiguration, count };
 
@@ -116,8 +114,5 @@ struct SubjectCatalogue {
   const char* decided_variable = "";
   const char* accepted_variable = "";  ///< Empty unless a trace reports the accepted ballot.
 };
-
-/// Returns the catalogue in the protocol's subjects.h, or null if it has none.
-const SubjectCatalogue* subjects_of(const ProtocolInfo& protocol);
 
 }  // namespace paxoscope

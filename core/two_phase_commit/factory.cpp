@@ -4,6 +4,7 @@
 
 #include "kinds/kinds.h"
 #include "replica/coded.h"
+#include "two_phase_commit/stall_rules.h"
 #include "two_phase_commit/three_phase_views.h"
 #include "two_phase_commit/views.h"
 #include "view/observation.h"
@@ -64,7 +65,8 @@ struct TwoPhaseVariant {
             .narration = narration(),
             .textbook = &textbook(),
             .message_classes = kMessageClasses,
-            .sends_to_itself = false};
+            .sends_to_itself = false,
+            .stall_rules = kStallRules};
   }
 };
 
@@ -89,6 +91,7 @@ struct ThreePhaseVariant {
     info.pseudo_code = three_phase::pseudo_code();
     info.narration = three_phase::narration();
     info.textbook = &three_phase::textbook();
+    info.stall_rules = kThreePhaseStallRules;
     info.known_limit =
         "a known limit of three-phase commit, which mistakes a partition or a delay for a crash";
     return info;

@@ -9,6 +9,8 @@
 #include "replica/command.h"
 #include "replica/key_value.h"
 #include "vr/preload.h"
+#include "vr/stall_rules.h"
+#include "vr/subjects.h"
 #include "vr/vr.h"
 
 namespace paxoscope {
@@ -190,7 +192,9 @@ class VrProtocol final : public CodedProtocol<Command, vr::Message, VrDurable, v
               .message_classes = kClasses,
               .short_name = disks ? "VR" : nullptr,
               .sends_to_itself = false,
-              .further_invariants = kChosenInvariants} {}
+              .further_invariants = kChosenInvariants,
+              .stall_rules = vr::kStallRules,
+              .subjects = &vr::kSubjects} {}
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<VrDurable>(vr::Storage()); }
   std::unique_ptr<Durable<Command>> preloaded(const InitialState<Command>& initial) const override {

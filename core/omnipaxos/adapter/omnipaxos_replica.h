@@ -7,6 +7,8 @@
 #include <vector>
 
 #include "kinds/kinds.h"
+#include "omnipaxos/adapter/stall_rules.h"
+#include "omnipaxos/adapter/subjects.h"
 #include "omnipaxos/log/preload.h"
 #include "omnipaxos/adapter/relayed_fetch.h"
 #include "omnipaxos/reconfiguration/service.h"
@@ -391,7 +393,9 @@ class BasicOmniPaxosProtocol
                                     .textbook = &omnipaxos::textbook(),
                                     .message_classes = kClasses,
                                     .sends_to_itself = false,
-                                    .further_invariants = kChosenInvariants};
+                                    .further_invariants = kChosenInvariants,
+                                    .stall_rules = omnipaxos::kStallRules,
+                                    .subjects = &omnipaxos::kSubjects};
     return kInfo;
   }
   std::unique_ptr<Durable<T>> empty() const override {

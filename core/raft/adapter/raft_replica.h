@@ -6,6 +6,8 @@
 #include <vector>
 
 #include "kinds/kinds.h"
+#include "raft/adapter/stall_rules.h"
+#include "raft/adapter/subjects.h"
 #include "raft/log/preload.h"
 #include "raft/log/promise_record.h"
 #include "raft/explain/raft_view.h"
@@ -326,7 +328,9 @@ class BasicRaftProtocol final : public CodedProtocol<T, raft::Message<T>, BasicR
               .textbook = &raft::textbook(),
               .message_classes = kClasses,
               .sends_to_itself = false,
-              .further_invariants = kTermLogInvariants} {}
+              .further_invariants = kTermLogInvariants,
+              .stall_rules = raft::kStallRules,
+              .subjects = &raft::kSubjects} {}
   /// The same, whose servers keep their steps: BasicRaftReplica::raft().steps().
   BasicRaftProtocol traced() const {
     BasicRaftProtocol same = *this;

@@ -190,7 +190,7 @@ StallDiagnosis diagnose(const ProgressTrial& trial, bool is_stuck) {
     diagnosis.has_long_delays |=
         flight->info.deliver_us - flight->info.sent_us > trial.outcome().length_us / 3;
   ServerSet candidates = finder.network().possible_leaders();
-  for (const StallRule& rule : stall_rules_of(trial.world().protocol().info())) {
+  for (const StallRule& rule : trial.world().protocol().info().stall_rules) {
     if (diagnosis.has_long_delays && depends_on_timing(rule.obstacle)) continue;
     StallCause cause{&rule};
     if (!finder.find(cause, candidates)) continue;

@@ -28,7 +28,7 @@ Standing reported_standing(const traces::ServerState& state) {
 
 RecordedFacts::RecordedFacts(const traces::EventStore& store, uint64_t event) : store_(store), event_(event) {
   const Protocol<Command>* protocol = find_protocol(store.protocol());
-  if (const SubjectCatalogue* catalogue = protocol != nullptr ? subjects_of(protocol->info()) : nullptr)
+  if (const SubjectCatalogue* catalogue = protocol != nullptr ? protocol->info().subjects : nullptr)
     log_order_ = catalogue->log_order;
 }
 

@@ -6,7 +6,7 @@ namespace paxoscope {
 namespace {
 
 StoryCursor cursor_of(const Run& side, TimeUs first_us) {
-  return {side.simulation(), *subjects_of(side.simulation().protocol().info()), first_us};
+  return {side.simulation(), *side.simulation().protocol().info().subjects, first_us};
 }
 
 bool only_confirms(const Milestone& milestone) {

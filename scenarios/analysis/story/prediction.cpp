@@ -218,7 +218,7 @@ std::optional<Prediction> predict(const ComparisonStory& story, const Comparison
 std::optional<Prediction> predict_afresh(const Run& run, const SideNames& names) {
   constexpr uint32_t kMaxEntries = 256;
   for (const Run* side : {&run, run.beside()})
-    if (side != nullptr && subjects_of(side->simulation().protocol().info()) == nullptr) return std::nullopt;
+    if (side != nullptr && side->simulation().protocol().info().subjects == nullptr) return std::nullopt;
   if (run.beside() != nullptr) {
     ComparisonStory story(run, 0);
     ComparisonOutcome outcome(run);
@@ -226,7 +226,7 @@ std::optional<Prediction> predict_afresh(const Run& run, const SideNames& names)
     outcome.advance();
     return predict(story, outcome, names);
   }
-  Story story(run.simulation(), *subjects_of(run.simulation().protocol().info()));
+  Story story(run.simulation(), *run.simulation().protocol().info().subjects);
   story.advance();
   return predict(story, run.observe({1, kMaxEntries}), Subject::logs);
 }

@@ -276,7 +276,7 @@ class ReasonWriter {
     ServerSet missing = (known.members | known.outgoing) & ~milestone.servers & ~milestone.opponents;
     const std::string size = phrases_.quorum_size(facts_, starter, QuorumUse::electing);
     std::string text;
-    if (*subjects_of(world_->protocol().info())->request_type == 0) {
+    if (*world_->protocol().info().subjects->request_type == 0) {
       // The members lead in turn, so those that want the change need not include its leader.
       ServerSet joined = 0;
       for (const ServerId id : servers_in(facts_.servers()))
@@ -411,7 +411,7 @@ ToldStep tell_rest(const Phrases& phrases, const ClusterFacts& facts, const Subj
 }  // namespace
 
 Phrases phrases_of(const ObservedRun& run) {
-  const SubjectCatalogue& catalogue = *subjects_of(*run.protocol());
+  const SubjectCatalogue& catalogue = *run.protocol()->subjects;
   return {run.names(), run.protocol()->words, catalogue.change_word, catalogue.election_word,
           catalogue.old_leader_rule};
 }

@@ -51,7 +51,7 @@ Result<void> make_room(Run& run, TimeUs time_us) {
 }
 
 Result<std::vector<ToldMoment>> slides_of_run(Run& run, const StepChoice& choice) {
-  StoryCursor cursor(run.simulation(), *subjects_of(run.simulation().protocol().info()), choice.first_us);
+  StoryCursor cursor(run.simulation(), *run.simulation().protocol().info().subjects, choice.first_us);
   cursor.advance(UINT64_MAX);
   if (const Result<void> room = make_room(run, cursor.story().steps().back().time_us); !room)
     return fail(room.error().text);

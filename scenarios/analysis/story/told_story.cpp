@@ -20,7 +20,7 @@ ToldStep tell_step_of(const Run& run, const Story& story, const StoryStep& step,
 
 Result<ToldStory> tell_story(const Run& original, TimeUs until_us, uint64_t until_event) {
   const ProtocolInfo& protocol = original.simulation().protocol().info();
-  const SubjectCatalogue* catalogue = subjects_of(protocol);
+  const SubjectCatalogue* catalogue = protocol.subjects;
   if (catalogue == nullptr)
     return fail(concat(protocol.name, " has no story; only OmniPaxos, Raft, Multi-Paxos and VR have one"));
   RunOptions options = original.options();

@@ -58,7 +58,7 @@ PictureLine adoption_line(const SubjectMoment& moment) {
 
 SubjectPicture step_picture(const Simulation& simulation, const Observation& seen, StepView view,
                             const Emphasis* emphasis, bool hides_counts) {
-  const SubjectCatalogue& catalogue = *subjects_of(simulation.protocol().info());
+  const SubjectCatalogue& catalogue = *simulation.protocol().info().subjects;
   const ObservedRun run(simulation);
   const std::unique_ptr<ClusterFacts> facts = run.facts_at(run.event());
   const SubjectMoment moment{catalogue, run, *facts, seen, nullptr};

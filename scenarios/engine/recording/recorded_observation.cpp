@@ -32,7 +32,7 @@ std::vector<Field> reported_fields(const EventStore& store, ServerId id, uint64_
   if (state.reported_us < 0) return rows.fields;
   if (has_log) {
     const Protocol<Command>* protocol = find_protocol(store.protocol());
-    const SubjectCatalogue* known = protocol != nullptr ? subjects_of(protocol->info()) : nullptr;
+    const SubjectCatalogue* known = protocol != nullptr ? protocol->info().subjects : nullptr;
     const SubjectCatalogue names = known != nullptr ? *known : SubjectCatalogue{};
     add_field(rows, {field_id::kPromised, capital(words.epoch), names.epoch_variable},
               epoch_value(state.promised));

@@ -73,9 +73,8 @@ TEST_CASE("progress: an idle cluster of every protocol is available, and the tri
     CHECK(report.verdict == ProgressVerdict::available);
     CHECK(report.now.answered == 0b11111);
     CHECK(run->state_hash() == hash);
-    CHECK_FALSE(stall_rules_of(protocol->info()).empty());
-    for (const StallRule& rule : stall_rules_of(protocol->info()))
-      CHECK(protocol->info().has_rule(rule.rule));
+    CHECK_FALSE(protocol->info().stall_rules.empty());
+    for (const StallRule& rule : protocol->info().stall_rules) CHECK(protocol->info().has_rule(rule.rule));
   }
 }
 

@@ -63,7 +63,7 @@ std::unique_ptr<Recording> record_partition() {
 }
 
 std::string headlines_of(Recording& recording, Subject subject) {
-  const SubjectCatalogue& catalogue = *subjects_of(*ObservedRun(recording).protocol());
+  const SubjectCatalogue& catalogue = *ObservedRun(recording).protocol()->subjects;
   Story story(recording, catalogue);
   story.advance();
   std::string headlines;
@@ -139,7 +139,7 @@ TEST_SUITE("debugging a recording") {
 
   TEST_CASE("a recorded event's title is a sentence in the story") {
     const auto recording = record_partition();
-    const SubjectCatalogue& catalogue = *subjects_of(*ObservedRun(*recording).protocol());
+    const SubjectCatalogue& catalogue = *ObservedRun(*recording).protocol()->subjects;
     Story story(*recording, catalogue);
     story.advance();
     int quoting = 0;
@@ -158,7 +158,7 @@ TEST_SUITE("debugging a recording") {
     const auto recording = open_traces({jsonl(
         {"{'trace':1,'protocol':'raft'}", "{'s':1,'t':0,'k':'state','role':'candidate','promised':2}"})});
     recording->seek(recording->last_event());
-    const SubjectCatalogue& catalogue = *subjects_of(*ObservedRun(*recording).protocol());
+    const SubjectCatalogue& catalogue = *ObservedRun(*recording).protocol()->subjects;
     const Observation seen = recording->observe({1, 8});
     const SubjectPicture picture = describe_subject({*recording, catalogue, seen, Subject::election});
     REQUIRE(picture.servers.columns.at(3).heading == "Supports");

@@ -22,7 +22,7 @@ class StoryReader {
 
   explicit StoryReader(std::unique_ptr<Run> run)
       : run_(std::move(run)),
-        cursor_(run_->simulation(), *subjects_of(run_->simulation().protocol().info()), 0) {}
+        cursor_(run_->simulation(), *run_->simulation().protocol().info().subjects, 0) {}
 
   Run& run() { return *run_; }
   const Story& story() {

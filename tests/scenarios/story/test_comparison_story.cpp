@@ -315,7 +315,7 @@ TEST_CASE("prediction: the key of each question is what the run then does") {
   std::map<std::pair<Prediction::Topic, bool>, int> asked;
   for (uint64_t seed = 1; seed <= effort(2000, 200, 100); ++seed) {
     const std::unique_ptr<Run> run = random_run(seed, false);
-    Story story(run->simulation(), *subjects_of(run->simulation().protocol().info()));
+    Story story(run->simulation(), *run->simulation().protocol().info().subjects);
     story.advance();
     while (story.steps().back().time_us > run->end_us()) REQUIRE(run->extend());
     for (const StoryStep& step : story.steps()) {

@@ -301,7 +301,7 @@ bool LabDebugger::open_known_counterexample(const std::string& protocol, const s
 }
 
 uint64_t counterexample_opening(const Run& run) {
-  const SubjectCatalogue* catalogue = subjects_of(run.simulation().protocol().info());
+  const SubjectCatalogue* catalogue = run.simulation().protocol().info().subjects;
   if (catalogue == nullptr || run.scenario().topic != kCounterexampleTopic || !run.journal().empty())
     return 0;
   Story story(run.simulation(), *catalogue);

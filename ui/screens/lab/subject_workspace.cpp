@@ -48,14 +48,14 @@ void draw_comparison_offers(Context& context, const Rect& row, const std::vector
 /// A view's texts describe our protocols, so a trace of the user's own Raft has none.
 const SubjectCatalogue* subjects_of(const Recording& recording) {
   const ProtocolInfo* protocol = ObservedRun(recording).protocol();
-  return protocol != nullptr && recording.is_from_our_servers() ? subjects_of(*protocol) : nullptr;
+  return protocol != nullptr && recording.is_from_our_servers() ? protocol->subjects : nullptr;
 }
 
 }  // namespace
 
 const SubjectCatalogue* subjects_of(const Run* run) {
   if (run == nullptr || (run->beside() != nullptr && subjects_of(run->beside()) == nullptr)) return nullptr;
-  return subjects_of(run->simulation().protocol().info());
+  return run->simulation().protocol().info().subjects;
 }
 
 void SubjectWorkspace::open(std::optional<Subject> subject) {

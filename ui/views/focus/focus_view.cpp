@@ -97,7 +97,7 @@ bool has_focus_view(const Observation& seen, const StepFocus& focus) {
     case StepView::configurations:
     case StepView::leader_change: {
       const Protocol<paxoscope::Command>* protocol = find_protocol(seen.protocol);
-      return protocol != nullptr && subjects_of(protocol->info()) != nullptr;
+      return protocol != nullptr && protocol->info().subjects != nullptr;
     }
     case StepView::history:
     case StepView::linearization:
