@@ -3,9 +3,12 @@
 #include <vector>
 
 #include "base/assert.h"
-#include "node/host/startup.h"
 
 namespace paxoscope::native {
+
+bool may_dial(const NodeOptions& options, bool uses_tls, const ServerAddress& address) {
+  return uses_tls || !options.require_tls || is_loopback(address.host);
+}
 
 void PeerDialer::start() {
   PAXO_ASSERT(state_ == State::silent && strangers_.empty());

@@ -10,6 +10,9 @@
 
 namespace paxoscope::native {
 
+/// Returns whether the options allow a connection to `address`.
+bool may_dial(const NodeOptions& options, bool uses_tls, const ServerAddress& address);
+
 class PeerDialer {
  public:
   enum class State : uint8_t {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 
@@ -11,7 +12,6 @@
 #include "node/host/roster.h"
 #include "node/host/roster_version.h"
 #include "node/host/session_table.h"
-#include "node/host/snapshot_writer.h"
 #include "node/host/write_order.h"
 #include "node/node.h"
 
@@ -23,6 +23,13 @@ struct AppliedEntry {
   std::string reply = {};
   WriteId write = {};        ///< Identifies a server's numbered write. Its server is 0 for any other entry.
   ServerId next_leader = 0;  ///< The entry asks the leader to hand over to this server.
+};
+
+/// The replicated state at one moment.
+struct SnapshotContents {
+  LogIndex index = 0;
+  std::string header;
+  std::unique_ptr<Parts> parts;  ///< The parts after the header.
 };
 
 /// Turns the outcome of a kNewSession or kSessionEntry proposal into what its client is told.

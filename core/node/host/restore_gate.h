@@ -8,9 +8,19 @@
 #include <utility>
 
 #include "node/host/backup_assembler.h"
-#include "node/host/wal_record.h"
 
 namespace paxoscope::native {
+
+/// What a server remembers about its cluster's restore.
+struct RestoreRecord {
+  bool awaited = false;  ///< A backup is to be restored, and clients must wait for it.
+  BackupId source = {};  ///< The backup that has been restored.
+  bool operator==(const RestoreRecord&) const = default;
+};
+template <class A>
+void fields(A& a, RestoreRecord& m) {
+  a(m.awaited, m.source);
+}
 
 class RestoreGate {
  public:

@@ -9,16 +9,10 @@
 
 #include "base/assert.h"
 #include "node/host/disk_queue.h"
+#include "node/host/replicated_state.h"
 #include "node/storage.h"
 
 namespace paxoscope::native {
-
-/// The replicated state at one moment.
-struct SnapshotContents {
-  LogIndex index = 0;
-  std::string header;
-  std::unique_ptr<Parts> parts;  ///< The parts after the header.
-};
 
 class SnapshotWriter {
  public:

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "default_protocols.h"
 #include "node/host/log_entries.h"
+#include "node/host/peer_dialer.h"
 
 namespace paxoscope::native {
 
@@ -41,10 +42,6 @@ uint64_t draw_directory_id(HostRuntime& runtime) {
 }
 
 }  // namespace
-
-bool may_dial(const NodeOptions& options, bool uses_tls, const ServerAddress& address) {
-  return uses_tls || !options.require_tls || is_loopback(address.host);
-}
 
 std::string rename_option(std::string error, std::string_view flag, std::string_view name) {
   const size_t at = error.starts_with(flag) ? 0 : error.rfind(flag);

@@ -27,9 +27,6 @@ struct InitialHostState {
   RegisterQuorums quorums = {};
 };
 
-/// Returns whether the options allow a connection to `address`.
-bool may_dial(const NodeOptions& options, bool uses_tls, const ServerAddress& address);
-
 /// Puts `name` in the place of `flag`, which begins `error` or is in its closing advice. The functions that a
 /// node shares with the command line name flags in their errors.
 std::string rename_option(std::string error, std::string_view flag, std::string_view name);

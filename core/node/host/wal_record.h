@@ -10,21 +10,11 @@
 #include <vector>
 
 #include "node/host/identity.h"
+#include "node/host/restore_gate.h"
 #include "node/node.h"
 #include "raft/gossip.h"
 
 namespace paxoscope::native {
-
-/// What a server remembers about its cluster's restore.
-struct RestoreRecord {
-  bool awaited = false;  ///< A backup is to be restored, and clients must wait for it.
-  BackupId source = {};  ///< The backup that has been restored.
-  bool operator==(const RestoreRecord&) const = default;
-};
-template <class A>
-void fields(A& a, RestoreRecord& m) {
-  a(m.awaited, m.source);
-}
 
 /// What the host stores beside the replica's state.
 struct ServerMetadata {
