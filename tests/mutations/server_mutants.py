@@ -12,10 +12,10 @@ SERVER_MUTANTS = {
         {"connection-order"},
         [
             Edit(
-                HOST + "host.cpp",
-                "submit_ordered(std::move(tagged), std::move(done));",
-                "if (MUTANT) return submit_unordered(std::move(tagged), std::move(done));\n"
-                "submit_ordered(std::move(tagged), std::move(done));",
+                HOST + "host_requests.cpp",
+                "add_ordered(std::move(tagged), std::move(done));",
+                "if (MUTANT) return add_unordered(std::move(tagged), std::move(done));\n"
+                "add_ordered(std::move(tagged), std::move(done));",
             ),
             Edit(HOST + "host.cpp", "start.options.resubmit =", "start.options.resubmit = MUTANT ||"),
         ],
@@ -24,7 +24,7 @@ SERVER_MUTANTS = {
         "A register runs the pipelined requests of one connection concurrently.",
         "register",
         {"connection-order"},
-        [false_in_mutant(HOST + "host.cpp", "!traits_.has_log && stream != 0")],
+        [false_in_mutant(HOST + "host_requests.cpp", "!context_.traits.has_log && stream != 0")],
     ),
     "read-order": Mutant(
         "A read that is retried is answered after a later read of the same connection.",
@@ -42,7 +42,11 @@ SERVER_MUTANTS = {
         "A joining server exits when it passes through an old configuration that lacks it.",
         "raft-both",
         {"membership"},
-        [inserted_in_mutant(HOST + "host.cpp", "if (facts_.left != 0) return leave();", "removal_notifier_.advance(")],
+        [
+            inserted_in_mutant(
+                HOST + "host.cpp", "if (replica_.last_facts().left != 0) return leave();", "storage_.maintain_snapshots("
+            )
+        ],
     ),
     "missed-join": Mutant(
         "A server that was down during a join refuses the new server, even as its leader.",
@@ -66,7 +70,13 @@ SERVER_MUTANTS = {
         "SNAPSHOT saves what its server happens to have applied.",
         "omnipaxos",
         {"lost-write"},
-        [Edit(HOST + "host.cpp", "if (!traits_.has_log) return save_snapshot(", "if (MUTANT) return save_snapshot(")],
+        [
+            Edit(
+                HOST + "host_requests.cpp",
+                "if (!context_.traits.has_log) return save_snapshot(",
+                "if (MUTANT || !context_.traits.has_log) return save_snapshot(",
+            )
+        ],
     ),
     "answers-before-restore": Mutant(
         "A server answers clients from its empty store while its backup is being restored.",
@@ -103,16 +113,12 @@ SERVER_MUTANTS = {
         "raft-both",
         {"linearizability"},
         [
+            unless_mutant(HOST + "host.cpp", "replica_.advance_clock(now_ms);"),
             Edit(
-                HOST + "host.cpp",
-                "advance_clock(now_ms);\n  messages_.deliver(",
-                "if (!MUTANT) advance_clock(now_ms);\n  messages_.deliver(",
-            ),
-            Edit(
-                HOST + "host.cpp",
+                HOST + "local_replica.cpp",
                 "  replica_->take(output_);\n",
                 "  replica_->take(output_);\n"
-                "  if (MUTANT && now_ms >= clock_.time_after(1)) advance_clock(now_ms), scheduler_.wake();\n",
+                "  if (MUTANT && now_ms >= clock_.time_after(1)) advance_clock(now_ms), context_.scheduler.wake();\n",
             ),
         ],
     ),
@@ -166,7 +172,7 @@ SERVER_MUTANTS = {
         "A server behind a relay never applies its own writes, and so answers none.",
         "omnipaxos",
         {"progress"},
-        [false_in_mutant(HOST + "host.cpp", "protocol_.info().supports.relay")],
+        [false_in_mutant(HOST + "host_requests.cpp", "context_.protocol.info().supports.relay")],
     ),
     "startup-grace": Mutant(
         "The members of a new configuration depose its designated leader while they are starting.",

@@ -7,67 +7,67 @@
 namespace paxoscope::native {
 
 void HostedNode::propose(std::string_view entry, Done done) {
-  host().propose(0, entry, std::move(done));
+  host().requests().propose(0, entry, std::move(done));
 }
 
 void HostedNode::propose_in_order(uint64_t stream, std::string_view entry, Done done) {
-  host().propose(stream, entry, std::move(done));
+  host().requests().propose(stream, entry, std::move(done));
 }
 
 void HostedNode::read(Done done) {
-  host().read(std::move(done));
+  host().requests().read(std::move(done));
 }
 
 void HostedNode::open_session(Done done) {
-  host().open_session(std::move(done));
+  host().requests().open_session(std::move(done));
 }
 
 void HostedNode::propose_once(CommandId id, std::string_view entry, Done done) {
-  host().propose_once(id, entry, std::move(done));
+  host().requests().propose_once(id, entry, std::move(done));
 }
 
 void HostedNode::change_members(const std::vector<ServerId>& members, Done done) {
-  host().change_voters(members, false, std::move(done));
+  host().membership().change_voters(members, false, std::move(done));
 }
 
 void HostedNode::force_change_members(const std::vector<ServerId>& members, Done done) {
-  host().change_voters(members, true, std::move(done));
+  host().membership().change_voters(members, true, std::move(done));
 }
 
 void HostedNode::promote_learner(ServerId id, Done done) {
-  host().promote_learner(id, false, std::move(done));
+  host().membership().promote_learner(id, false, std::move(done));
 }
 
 void HostedNode::force_promote_learner(ServerId id, Done done) {
-  host().promote_learner(id, true, std::move(done));
+  host().membership().promote_learner(id, true, std::move(done));
 }
 
 void HostedNode::remove_learner(ServerId id, Done done) {
-  host().remove_learner(id, std::move(done));
+  host().membership().remove_learner(id, std::move(done));
 }
 
 void HostedNode::hand_over(ServerId to, Done done) {
-  host().transfer_leadership(to, std::move(done));
+  host().membership().transfer_leadership(to, std::move(done));
 }
 
 void HostedNode::resign(Done done) {
-  host().resign(std::move(done));
+  host().membership().resign(std::move(done));
 }
 
 void HostedNode::cancel_join(ServerId id, Done done) {
-  host().cancel_join(id, std::move(done));
+  host().membership().cancel_join(id, std::move(done));
 }
 
 void HostedNode::save_state(Done done) {
-  host().take_backup(std::move(done));
+  host().requests().take_backup(std::move(done));
 }
 
 void HostedNode::save_local_state(Done done) {
-  host().save_snapshot(std::move(done));
+  host().requests().save_snapshot(std::move(done));
 }
 
 void HostedNode::bring_state(std::shared_ptr<Parts> parts, Done done) {
-  host().restore_backup(std::move(parts), std::move(done));
+  host().requests().restore_backup(std::move(parts), std::move(done));
 }
 
 std::optional<Ending> HostedNode::restore_refusal() const {
