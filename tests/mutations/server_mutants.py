@@ -12,7 +12,7 @@ SERVER_MUTANTS = {
         {"connection-order"},
         [
             Edit(
-                HOST + "host_requests.cpp",
+                HOST + "requests/host_requests.cpp",
                 "add_ordered(std::move(tagged), std::move(done));",
                 "if (MUTANT) return add_unordered(std::move(tagged), std::move(done));\n"
                 "add_ordered(std::move(tagged), std::move(done));",
@@ -24,7 +24,7 @@ SERVER_MUTANTS = {
         "A register runs the pipelined requests of one connection concurrently.",
         "register",
         {"connection-order"},
-        [false_in_mutant(HOST + "host_requests.cpp", "!context_.traits.has_log && stream != 0")],
+        [false_in_mutant(HOST + "requests/host_requests.cpp", "!context_.traits.has_log && stream != 0")],
     ),
     "read-order": Mutant(
         "A read that is retried is answered after a later read of the same connection.",
@@ -44,7 +44,9 @@ SERVER_MUTANTS = {
         {"membership"},
         [
             inserted_in_mutant(
-                HOST + "host.cpp", "if (replica_.last_facts().left != 0) return leave();", "storage_.maintain_snapshots("
+                HOST + "host.cpp",
+                "if (replica_.last_facts().left != 0) return leave();",
+                "storage_.maintain_snapshots(",
             )
         ],
     ),
@@ -52,19 +54,19 @@ SERVER_MUTANTS = {
         "A server that was down during a join refuses the new server, even as its leader.",
         "raft-both",
         {"progress"},
-        [true_in_mutant(HOST + "peer_admission.cpp", "!dialer_.dial_stranger(hello)")],
+        [true_in_mutant(HOST + "peers/peer_admission.cpp", "!dialer_.dial_stranger(hello)")],
     ),
     "joiner-dropped": Mutant(
         "A membership change also removes the servers that are still joining.",
         "raft-both",
         {"membership"},
-        [replaced_in_mutant(HOST + "membership_plan.cpp", "named | (roster.wanted() & ~members)", "named")],
+        [replaced_in_mutant(HOST + "membership/membership_plan.cpp", "named | (roster.wanted() & ~members)", "named")],
     ),
     "restored-session-ids": Mutant(
         "A restored cluster continues at its backup's position, and so issues session IDs again.",
         "raft-both",
         {"exactly-once", "lost-write"},
-        [unless_mutant(HOST + "backup_sender.cpp", "header.positions_from += restore_gap(")],
+        [unless_mutant(HOST + "requests/backup_sender.cpp", "header.positions_from += restore_gap(")],
     ),
     "stale-backup": Mutant(
         "SNAPSHOT saves what its server happens to have applied.",
@@ -72,7 +74,7 @@ SERVER_MUTANTS = {
         {"lost-write"},
         [
             Edit(
-                HOST + "host_requests.cpp",
+                HOST + "requests/host_requests.cpp",
                 "if (!context_.traits.has_log) return save_snapshot(",
                 "if (MUTANT || !context_.traits.has_log) return save_snapshot(",
             )
@@ -82,13 +84,13 @@ SERVER_MUTANTS = {
         "A server answers clients from its empty store while its backup is being restored.",
         "raft-both",
         {"backup"},
-        [true_in_mutant(HOST + "restore_gate.h", "!record_.awaited")],
+        [true_in_mutant(HOST + "state/restore_gate.h", "!record_.awaited")],
     ),
     "segment-dropped-early": Mutant(
         "A WAL file is deleted although the log still has its entries.",
         "raft-both",
         {"recovery"},
-        [false_in_mutant(HOST + "wal_scheduler.cpp", "base_->facts().gone < segment_ends_.front()")],
+        [false_in_mutant(HOST + "storage/wal_scheduler.cpp", "base_->facts().gone < segment_ends_.front()")],
     ),
     "lease": Mutant(
         "A leader's lease rests on its own options, not on promises of its followers.",
@@ -115,7 +117,7 @@ SERVER_MUTANTS = {
         [
             unless_mutant(HOST + "host.cpp", "replica_.advance_clock(now_ms);"),
             Edit(
-                HOST + "local_replica.cpp",
+                HOST + "common/local_replica.cpp",
                 "  replica_->take(output_);\n",
                 "  replica_->take(output_);\n"
                 "  if (MUTANT && now_ms >= clock_.time_after(1)) advance_clock(now_ms), context_.scheduler.wake();\n",
@@ -132,13 +134,13 @@ SERVER_MUTANTS = {
         "A membership change is made although no majority of the new voters is reachable.",
         "raft-both",
         {"membership"},
-        [true_in_mutant(HOST + "membership_requests.cpp", "request.plan.voters_to_probe == 0")],
+        [true_in_mutant(HOST + "membership/membership_requests.cpp", "request.plan.voters_to_probe == 0")],
     ),
     "removal-unconfirmed": Mutant(
         "A removal is not confirmed if a server has joined right after it.",
         "raft-both",
         {"progress"},
-        [replaced_in_mutant(HOST + "membership_requests.cpp", "(roster_.wanted() ^ wish->members)", "0")],
+        [replaced_in_mutant(HOST + "membership/membership_requests.cpp", "(roster_.wanted() ^ wish->members)", "0")],
     ),
     "torn-snapshot": Mutant(
         "SNAPSHOT names a torn file that a crash has left at the same index.",
@@ -152,14 +154,14 @@ SERVER_MUTANTS = {
                 "  if (MUTANT && !files.empty()) return files.back().name(kStateEnding);\n"
                 "  // Callers ask for a snapshot that they have written or read",
             ),
-            true_in_mutant(HOST + "snapshot_manager.cpp", "storage_.read_state(index)"),
+            true_in_mutant(HOST + "storage/snapshot_manager.cpp", "storage_.read_state(index)"),
         ],
     ),
     "torn-transfer": Mutant(
         "A snapshot that its sender cannot read to the end arrives as a shorter, complete one.",
         "raft-both",
         {"agreement", "exactly-once", "lost-write", "recovery"},
-        [false_in_mutant(HOST + "snapshot_sender.cpp", "transfer.parts->broke_off()")],
+        [false_in_mutant(HOST + "storage/snapshot_sender.cpp", "transfer.parts->broke_off()")],
     ),
     "one-way-links": Mutant(
         "OmniPaxos servers keep promising ballots over one-way links, and outbid each other for ever.",
@@ -172,7 +174,7 @@ SERVER_MUTANTS = {
         "A server behind a relay never applies its own writes, and so answers none.",
         "omnipaxos",
         {"progress"},
-        [false_in_mutant(HOST + "host_requests.cpp", "context_.protocol.info().supports.relay")],
+        [false_in_mutant(HOST + "requests/host_requests.cpp", "context_.protocol.info().supports.relay")],
     ),
     "startup-grace": Mutant(
         "The members of a new configuration depose its designated leader while they are starting.",

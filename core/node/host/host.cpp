@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "node/host/deadline.h"
-#include "node/host/log_entries.h"
-#include "node/host/peer_notices.h"
-#include "node/host/snapshot_messages.h"
+#include "node/host/common/deadline.h"
+#include "node/host/peers/peer_notices.h"
+#include "node/host/state/log_entries.h"
+#include "node/host/storage/snapshot_messages.h"
 
 namespace paxoscope::native {
 

@@ -8,8 +8,8 @@
 #include "base/hash.h"
 #include "base/text.h"
 #include "default_protocols.h"
-#include "node/host/log_entries.h"
-#include "node/host/peer_dialer.h"
+#include "node/host/peers/peer_dialer.h"
+#include "node/host/state/log_entries.h"
 
 namespace paxoscope::native {
 

@@ -10,10 +10,10 @@
 #include <string>
 #include <string_view>
 
-#include "node/host/hello.h"
-#include "node/host/ports.h"
-#include "node/host/register_quorums.h"
-#include "node/host/wal_record.h"
+#include "node/host/common/hello.h"
+#include "node/host/common/ports.h"
+#include "node/host/peers/register_quorums.h"
+#include "node/host/storage/wal_record.h"
 #include "node/node.h"
 
 namespace paxoscope::native {

@@ -1,4 +1,4 @@
-// A host's ports (host/ports.h) in a real process.
+// A host's ports (host/common/ports.h) in a real process.
 #pragma once
 
 #include <utility>  // Boost 1.74 needs it first.
@@ -10,7 +10,7 @@
 #include <functional>
 
 #include "node/files/records.h"
-#include "node/host/ports.h"
+#include "node/host/common/ports.h"
 #include "node/io/peers.h"
 #include "node/live/reporter.h"
 #include "node/platform/clock.h"

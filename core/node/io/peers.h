@@ -18,7 +18,7 @@
 #include "node/address.h"
 #include "node/io/socket/channel.h"
 #include "node/files/records.h"
-#include "node/host/ports.h"
+#include "node/host/common/ports.h"
 #include "node/links/link_context.h"
 #include "node/live/watch_protocol.h"
 #include "node/node.h"

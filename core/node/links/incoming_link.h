@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "node/host/deadline.h"
+#include "node/host/common/deadline.h"
 #include "node/links/link_context.h"
 
 namespace paxoscope::native {

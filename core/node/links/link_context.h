@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "node/files/records.h"
-#include "node/host/hello.h"
+#include "node/host/common/hello.h"
 
 namespace paxoscope::native {
 

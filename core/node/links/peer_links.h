@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "node/host/ports.h"
+#include "node/host/common/ports.h"
 #include "node/links/incoming_link.h"
 #include "node/links/outgoing_link.h"
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "node/host/log_entries.h"
+#include "node/host/state/log_entries.h"
 #include "node/live/abbreviation.h"
 #include "trace/description_diff.h"
 #include "trace/detail_diff.h"

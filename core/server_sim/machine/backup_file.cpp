@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "node/files/state_files.h"
-#include "node/host/session_table.h"
-#include "node/host/snapshot_header.h"
+#include "node/host/state/session_table.h"
+#include "node/host/state/snapshot_header.h"
 #include "server_sim/machine/disk.h"
 
 namespace paxoscope::native::sim {

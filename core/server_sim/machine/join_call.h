@@ -5,7 +5,7 @@
 #include <string>
 
 #include "base/result.h"
-#include "node/host/hello.h"
+#include "node/host/common/hello.h"
 #include "server_sim/machine/process_context.h"
 
 namespace paxoscope::native::sim {

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "node/host/ports.h"
+#include "node/host/common/ports.h"
 #include "server_sim/machine/application.h"
 #include "server_sim/machine/launch.h"
 #include "server_sim/machine/simulation.h"

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "node/host/listed_parts.h"
+#include "node/host/state/listed_parts.h"
 #include "testing/simulation/wall_clock.h"
 
 namespace paxoscope::simulation {

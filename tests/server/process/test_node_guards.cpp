@@ -6,7 +6,7 @@
 #include <stdexcept>
 
 #include "node/files/state_files.h"
-#include "node/host/restored_positions.h"
+#include "node/host/state/restored_positions.h"
 #include "node/node.h"
 #include "node/store/requests.h"
 #include "processes.h"

@@ -4,8 +4,8 @@
 #include <thread>
 
 #include "node/files/state_files.h"
-#include "node/host/address_book.h"
-#include "node/host/session_table.h"
+#include "node/host/peers/address_book.h"
+#include "node/host/state/session_table.h"
 #include "node/register/register_node.h"
 #include "protocols.h"
 #include "serve_processes.h"

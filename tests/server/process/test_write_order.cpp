@@ -4,8 +4,8 @@
 #include <future>
 #include <thread>
 
-#include "node/host/snapshot_header.h"
-#include "node/host/write_order.h"
+#include "node/host/state/snapshot_header.h"
+#include "node/host/state/write_order.h"
 #include "node/node.h"
 #include "protocols.h"
 #include "replica/register_request.h"

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "host_fakes.h"
-#include "node/host/leader_handover.h"
-#include "node/host/removal_notifier.h"
+#include "node/host/membership/leader_handover.h"
+#include "node/host/membership/removal_notifier.h"
 
 namespace host_liveness_test {
 

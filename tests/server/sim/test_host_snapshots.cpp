@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "host_fakes.h"
-#include "node/host/restored_positions.h"
+#include "node/host/state/restored_positions.h"
 
 namespace test_host_snapshots {
 

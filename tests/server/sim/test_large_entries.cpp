@@ -8,8 +8,8 @@
 #include "host_fakes.h"
 #include "multipaxos/multipaxos.h"
 #include "multipaxos/slot_changes.h"
-#include "node/host/repeat_filter.h"
-#include "node/host/replica_clock.h"
+#include "node/host/common/replica_clock.h"
+#include "node/host/peers/repeat_filter.h"
 #include "running_cluster.h"
 
 namespace large_entries_test {

@@ -1,0 +1,88 @@
+#include "node/host/state/session_table.h"
+
+#include <utility>
+#include <vector>
+
+#include "base/assert.h"
+#include "replica/codec.h"
+
+namespace paxoscope::native {
+
+namespace {
+
+/// Each part of the table starts with one of these marks, so that a reader knows where the table ends.
+constexpr char kMoreTableParts = '+';
+constexpr char kLastTablePart = '.';
+
+class SessionParts final : public Parts {
+ public:
+  SessionParts(std::string table, std::unique_ptr<Parts> machine)
+      : table_(std::move(table)), machine_(std::move(machine)) {
+    PAXO_ASSERT(!table_.empty());  // Even a table without sessions needs its last part.
+  }
+
+  std::string next() override {
+    if (offset_ == table_.size()) return machine_->next();
+    const std::string piece = table_.substr(offset_, kMostBytes / 8);
+    offset_ += piece.size();
+    return (offset_ == table_.size() ? kLastTablePart : kMoreTableParts) + piece;
+  }
+
+ private:
+  std::string table_;
+  size_t offset_ = 0;
+  std::unique_ptr<Parts> machine_;
+};
+
+}  // namespace
+
+SessionTable& SessionTable::operator=(const SessionTable& other) {
+  if (this != &other) assign(other.sessions());
+  PAXO_ASSERT(rows_->size() == other.rows_->size());
+  return *this;
+}
+
+void SessionTable::put(Session session) {
+  const uint64_t id = session.id;
+  rows_->put(id, std::move(session));
+  rows_->expire({kMaxSessions, kMaxReplyBytes}, [](const Session&) { return false; });
+  PAXO_ASSERT(find(id) != nullptr);
+}
+
+std::vector<SessionTable::Session> SessionTable::sessions() const {
+  std::vector<Session> sessions;
+  rows_->start_reading();
+  while (rows_->read_next([&](uint64_t, const Session& session) { sessions.push_back(session); })) {
+  }
+  PAXO_ASSERT(sessions.size() == rows_->size());
+  return sessions;
+}
+
+void SessionTable::assign(std::vector<Session> sessions) {
+  rows_ = std::make_unique<Table>();
+  for (Session& session : sessions) put(std::move(session));
+}
+
+std::unique_ptr<Parts> SessionTable::snapshot_before(std::unique_ptr<Parts> machine) const {
+  ByteWriter table;
+  table.value(sessions());
+  return std::make_unique<SessionParts>(table.take(), std::move(machine));
+}
+
+bool SessionTable::restore(Parts& parts) {
+  std::string table;
+  for (char mark = kMoreTableParts; mark != kLastTablePart;) {
+    const std::string part = parts.next();
+    if (!part.starts_with(kMoreTableParts) && !part.starts_with(kLastTablePart)) return false;
+    mark = part.front();
+    table.append(part, 1);
+  }
+  std::vector<Session> sessions;
+  Reader in(table);
+  in.value(sessions);
+  if (!in.done()) return false;
+  assign(std::move(sessions));
+  return true;
+}
+
+}  // namespace paxoscope::native
