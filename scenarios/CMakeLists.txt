@@ -91,7 +91,7 @@ paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamp
 add_dependencies(paxoscope_scenarios scenario-sources)
 paxoscope_without_exceptions(paxoscope_scenarios)
 paxoscope_precompile(paxoscope_scenarios scenarios/engine/run/simulation.h)
-target_link_libraries(paxoscope_scenarios PUBLIC paxoscope_core)
+target_link_libraries(paxoscope_scenarios PUBLIC paxoscope_core header_json)
 
 # The picture of a recorded client history. Built only for the programs that link it.
 file(GLOB history_sources CONFIGURE_DEPENDS engine/history/*.cpp)

@@ -5,6 +5,7 @@
 
 #include "base/plain_line.h"
 #include "base/text.h"
+#include "trace/member_list.h"
 
 namespace paxoscope::traces {
 namespace {
@@ -22,23 +23,11 @@ bool is_small_number(std::string_view text) {
          text.find_first_not_of("0123456789") == std::string_view::npos;
 }
 
-/// Collects the members of a JSON object. The methods whose names end in `_if_set` leave out a zero value.
-class MemberList {
+/// Adds the types of value that a TraceLine has.
+class MemberList : public JsonMembers {
  public:
   explicit MemberList(const TextPool& texts) : texts_(texts) {}
 
-  void json(std::string_view key, std::string_view value) {
-    members_.append(members_.empty() ? "\"" : ",\"").append(key).append("\":").append(value);
-  }
-  void number(std::string_view key, uint64_t value) { json(key, concat(value)); }
-  void number_if_set(std::string_view key, uint64_t value) {
-    if (value != 0) number(key, value);
-  }
-  void flag(std::string_view key, bool value) { json(key, value ? "true" : "false"); }
-  void flag_if_set(std::string_view key, bool value) {
-    if (value) flag(key, value);
-  }
-  void string(std::string_view key, std::string_view value) { json(key, json_string_literal(value)); }
   void text(std::string_view key, TextId value) { string(key, texts_.raw(value)); }
   void text_if_set(std::string_view key, TextId value) {
     if (value != 0) text(key, value);
@@ -60,11 +49,9 @@ class MemberList {
   }
 
   [[nodiscard]] const TextPool& texts() const { return texts_; }
-  [[nodiscard]] std::string take() { return std::exchange(members_, {}); }
 
  private:
   const TextPool& texts_;
-  std::string members_;
 };
 
 /// Collects a JSON array of objects, none of which is empty.
@@ -152,7 +139,7 @@ void write_entries(const std::vector<ReportedEntry>& entries, MemberList& out) {
     if (entry.kind != ReportedEntry::Kind::entry) return "null";
     MemberList members(texts);
     write_entry(entry, members);
-    return concat("{", members.take(), "}");
+    return members.take_object();
   };
   out.json("entries", concat("[", joined_json(entries, entry_json), "]"));
 }
@@ -172,7 +159,7 @@ void write_state_lists(const StateReport& state, MemberList& out) {
     MemberList members(texts);
     members.text("key", cell.first);
     if (cell.second.kind == ReportedEntry::Kind::entry) write_entry(cell.second, members);
-    return concat("{", members.take(), "}");
+    return members.take_object();
   };
   if (!state.entries.empty()) {
     out.number("first", state.first);
@@ -225,7 +212,7 @@ void write_failure(const TraceLine& event, MemberList& out) {
     members.text("field", remark.field);
     members.text("text", remark.text);
     members.flag_if_set("offending", remark.offending);
-    return concat("{", members.take(), "}");
+    return members.take_object();
   };
   if (!failure.remarks.empty())
     out.json("remarks", concat("[", joined_json(failure.remarks, remark_json), "]"));
@@ -255,7 +242,7 @@ std::string test_json(const TestReport& test, const TextPool& texts) {
   out.id_if_set("seed", test.seed);
   out.text_if_set("replay", test.replay);
   out.text_if_set("provenance", test.provenance);
-  return concat("{", out.take(), "}");
+  return out.take_object();
 }
 
 void write_message(const TraceLine& event, MemberList& out) {
@@ -414,7 +401,7 @@ std::string detail_json(const MembershipReport& membership, const TextPool& text
     members.flag_if_set("done", piece.done);
   }
   if (!membership.fetching.empty()) out.json("fetching", list.take());
-  return concat("{", out.take(), "}");
+  return out.take_object();
 }
 
 std::string detail_json(const ElectionView& election, const TextPool& texts) {
@@ -428,7 +415,7 @@ std::string detail_json(const ElectionView& election, const TextPool& texts) {
   out.choice("phase", kHandOverNames, election.hand_over);
   out.json("last_round", replies_json(election.last_round, texts));
   out.json("open_round", replies_json(election.open_round, texts));
-  return concat("{", out.take(), "}");
+  return out.take_object();
 }
 
 std::string detail_json(const ShadowLogView& shadow_log, const TextPool& texts) {
@@ -438,7 +425,7 @@ std::string detail_json(const ShadowLogView& shadow_log, const TextPool& texts) 
   };
   out.json("marks", concat("[", joined_json(shadow_log.marks, mark_json), "]"));
   out.flag_if_set("synchronized", shadow_log.synchronized);
-  return concat("{", out.take(), "}");
+  return out.take_object();
 }
 
 std::string ballot_json(const Epoch& epoch) {

@@ -55,7 +55,7 @@ TEST_CASE("core's rooms depend one way, and no protocol on another one") {
 }
 
 TEST_CASE("the tester's directories depend one way, and no front end on another one") {
-  const std::map<std::string, int> layers = {{"model", 0}, {"checks", 1}, {"play", 2}, {"json_writer.h", 3}, {"embedded", 3}, {"process", 3},
+  const std::map<std::string, int> layers = {{"model", 0}, {"checks", 1}, {"play", 2}, {"embedded", 3}, {"process", 3},
                                              {"supervisor", 4}, {"go", 5}, {"maelstrom", 5}, {"session", 6}};
   each_include("core/tester", [&](const std::string& file, const std::string& included) {
     if (!included.starts_with("tester/")) return;

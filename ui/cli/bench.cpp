@@ -13,11 +13,11 @@
 #include <memory>
 #include <vector>
 
+#include "base/json_writer.h"
 #include "base/text.h"
 #include "node/storage_file/storage_file.h"
 
 #include "ui/cli/command.h"
-#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

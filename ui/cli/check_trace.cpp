@@ -1,9 +1,9 @@
 // paxoscope check-trace
+#include "base/json_writer.h"
 #include "base/plain_line.h"
 #include "base/quantity.h"
 #include "scenarios/engine/recording/opened_files.h"
 #include "scenarios/engine/recording/streamed_check.h"
-#include "tester/json_writer.h"
 #include "ui/cli/command.h"
 
 namespace paxoscope::command {

@@ -2,13 +2,13 @@
 #include <cstdio>
 #include <random>
 
+#include "base/json_writer.h"
 #include "base/text.h"
 #include "node/platform/output_file.h"
 #include "ui/cli/command.h"
 #include "scenarios/teaching/exam/sheets.h"
 #include "scenarios/teaching/grading/gradebook.h"
 #include "scenarios/engine/link/link.h"
-#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

@@ -1,4 +1,5 @@
 // paxoscope explore
+#include "base/json_writer.h"
 #include "base/quantity.h"
 #include "base/text.h"
 #include "ui/cli/command.h"
@@ -7,7 +8,6 @@
 #include "scenarios/engine/file/typed_command.h"
 #include "scenarios/engine/link/link.h"
 #include "scenarios/engine/run/search.h"
-#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <set>
 
+#include "base/json_writer.h"
 #include "base/text.h"
 #include "fuzzing/ordered_jobs.h"
 #include "protocols.h"
@@ -16,7 +17,6 @@
 #include "swarm/client_pacing.h"
 #include "swarm/shrink.h"
 #include "swarm/trapped_case.h"
-#include "tester/json_writer.h"
 #include "node/platform/output_file.h"
 #include "ui/cli/command.h"
 #include "ui/cli/reports/status_line.h"

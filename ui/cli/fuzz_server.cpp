@@ -9,13 +9,13 @@
 #include <utility>
 
 #include "base/hash.h"
+#include "base/json_writer.h"
 #include "base/quantity.h"
 #include "fuzzing/ordered_jobs.h"
 #include "node/platform/output_file.h"
 #include "protocols.h"
 #include "server_sim/workload/case_file.h"
 #include "server_sim/workload/case_shrinker.h"
-#include "tester/json_writer.h"
 #include "ui/cli/command.h"
 #include "ui/cli/reports/status_line.h"
 

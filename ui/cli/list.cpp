@@ -5,8 +5,8 @@
 #include <span>
 #include <vector>
 
+#include "base/json_writer.h"
 #include "scenarios/builtin.h"
-#include "tester/json_writer.h"
 #include "ui/cli/command.h"
 
 namespace paxoscope::command {

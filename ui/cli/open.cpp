@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "base/plain_line.h"
+#include "base/json_writer.h"
 #include "history/readers/history_reader.h"
 #include "node/http/site_server.h"
 #include "scenarios/engine/link/link.h"
@@ -91,12 +91,12 @@ std::optional<native::SiteResponse> opened_file_response(const std::vector<Named
                                  {"Cross-Origin-Resource-Policy", "same-origin"}},
                                 std::move(body)};
   };
-  std::string names;
+  Json names = Json::array();
   for (size_t i = 0; i < files.size(); ++i) {
     if (path == concat("/opened/", i)) return respond("application/octet-stream", files[i].text);
-    names += concat(i == 0 ? "" : ",", json_string_literal(files[i].name));
+    names.push_back(files[i].name);
   }
-  if (path == "/opened" && !files.empty()) return respond("application/json", concat("[", names, "]"));
+  if (path == "/opened" && !files.empty()) return respond("application/json", json_line(names));
   return std::nullopt;
 }
 

@@ -2,13 +2,13 @@
 #include <cstdio>
 #include <set>
 
+#include "base/json_writer.h"
 #include "base/text.h"
 #include "node/platform/output_file.h"
 #include "protocols.h"
 #include "replica/textbook.h"
 #include "scenarios/teaching/reference/paper_sections.h"
 #include "ui/cli/command.h"
-#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

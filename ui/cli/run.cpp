@@ -4,6 +4,7 @@
 #include <fstream>
 
 #include "base/hash.h"
+#include "base/json_writer.h"
 #include "base/text.h"
 #include "node/platform/output_file.h"
 #include "ui/cli/command.h"
@@ -11,7 +12,6 @@
 #include "scenarios/engine/export/etcd_trace.h"
 #include "scenarios/engine/export/trace.h"
 #include "ui/cli/open_run.h"
-#include "tester/json_writer.h"
 #include "ui/cli/reports/run_answers.h"
 #include "ui/cli/reports/run_metrics.h"
 #include "ui/cli/reports/run_progress.h"

@@ -1,8 +1,8 @@
 // What `paxoscope run --story` prints.
 #pragma once
 
+#include "base/json_writer.h"
 #include "scenarios/analysis/story/told_story.h"
-#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

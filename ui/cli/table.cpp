@@ -4,6 +4,7 @@
 #include <cstdio>
 #include <vector>
 
+#include "base/json_writer.h"
 #include "base/text.h"
 #include "ui/cli/command.h"
 #include "ui/cli/sweep.h"
@@ -14,7 +15,6 @@
 #include "scenarios/engine/link/link.h"
 #include "scenarios/analysis/measure/survival.h"
 #include "scenarios/analysis/sweep/sweep_plan.h"
-#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

@@ -3,10 +3,10 @@
 
 #include <cstdint>
 #include <functional>
-#include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
 
+#include "base/json_writer.h"
 #include "base/result.h"
 #include "base/text.h"
 #include "history/readers/recorded_history.h"
@@ -74,7 +74,7 @@ inline std::string to_json_text(Value value) {
   change_scalars(value, [](Value& scalar) {
     if (scalar.is_binary()) scalar = std::string(text_of(scalar));
   });
-  return value.dump(-1, ' ', false, Value::error_handler_t::replace);
+  return json_line(value);
 }
 
 /// Returns the value of a JSON text, or a discarded value if it is none. An integer beyond 64 bits becomes an

@@ -16,7 +16,7 @@ bool is_unknown(const Value& value) {
 /// A text that is equal for equal values.
 std::string identity_of(const Value& value) {
   if (has_text(value)) return concat(value.is_string() ? "\"" : "'", text_of(value));
-  return value.dump(-1, ' ', false, Value::error_handler_t::replace);
+  return json_line(value);
 }
 
 /// The text that a value stands for in the kv model.

@@ -1,19 +1,16 @@
 #include "node/http/register_page.h"
 
-#include <nlohmann/json.hpp>
-
+#include "base/json_writer.h"
 #include "node/store/register_requests.h"
 
 namespace paxoscope::native {
 
 namespace {
 
-using Json = nlohmann::json;
-
 constexpr std::string_view kJson = "application/json";
 
-PageAnswer answer_of(unsigned status, const Json& json) { return {status, json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n"}; }
-PageAnswer refusal(unsigned status, const std::string& reason) { return answer_of(status, Json{{"error", reason}}); }
+PageAnswer answer_of(unsigned status, const nlohmann::json& json) { return {status, json_line(json) + "\n"}; }
+PageAnswer refusal(unsigned status, const std::string& reason) { return answer_of(status, nlohmann::json{{"error", reason}}); }
 
 /// A page of another origin cannot send this type without being asked for, so it cannot write here.
 bool has_json_type(const PageRequest& request) { return resp::equals_keyword(request.type.substr(0, request.type.find_first_of("; \t")), kJson); }
@@ -22,7 +19,7 @@ bool has_json_type(const PageRequest& request) { return resp::equals_keyword(req
 Result<RegisterRequest, PageAnswer> read_put(const PageRequest& request) {
   const auto bad = [](const char* reason, unsigned status = 400) { return tl::unexpected<PageAnswer>(refusal(status, reason)); };
   if (!has_json_type(request)) return bad("Content-Type must be application/json", 415);
-  const Json json = Json::parse(request.body, nullptr, /*allow_exceptions=*/false);
+  const nlohmann::json json = nlohmann::json::parse(request.body, nullptr, /*allow_exceptions=*/false);
   if (!json.is_object() || !json.contains("value") || !json["value"].is_string())
     return bad("the body must be a JSON object with a string value, such as {\"value\": \"text\"}");
   RegisterRequest asked{true, kRegisterKey, json["value"].get<std::string>()};
@@ -44,12 +41,12 @@ PageAnswer RegisterPage::status() const {
   const NodeStatus status = node_.status();
   const Details details = details_();
   NodeMetrics metrics = node_.metrics();
-  Json json{{"id", status.id},           {"incarnation", details.incarnation}, {"timestamp", details.timestamp},
-            {"waiting", status.waiting}, {"answered", registers_.answered()},  {"peers", Json::array()}};
+  nlohmann::json json{{"id", status.id},           {"incarnation", details.incarnation}, {"timestamp", details.timestamp},
+            {"waiting", status.waiting}, {"answered", registers_.answered()},  {"peers", nlohmann::json::array()}};
   for (const NodeStatus::Member& member : status.members) {
     if (member.address.id == status.id) continue;
     const PeerTraffic& traffic = metrics.peers[member.address.id];
-    Json peer{{"id", member.address.id}, {"reachable", member.connected}, {"sent", traffic.sent}, {"lost", traffic.dropped}};
+    nlohmann::json peer{{"id", member.address.id}, {"reachable", member.connected}, {"sent", traffic.sent}, {"lost", traffic.dropped}};
     if (!member.problem.empty()) peer["problem"] = member.problem;
     json["peers"].push_back(std::move(peer));
   }
@@ -67,12 +64,12 @@ void RegisterPage::take(const PageRequest& request, const Answer& answer) const 
     // A server that is stopping also refuses, but the same request can succeed later.
     if (ending.kind == Ending::Kind::refused && ending.cause != Ending::Cause::stopped) return answer(refusal(409, ending.text));
     if (ending.kind != Ending::Kind::done)
-      return answer(answer_of(503, Json{{"error", ending.text}, {"may_take_effect", ending.kind == Ending::Kind::unknown}}));
-    Json json{{"timestamp", told.timestamp}, {"writer", told.writer}};
+      return answer(answer_of(503, nlohmann::json{{"error", ending.text}, {"may_take_effect", ending.kind == Ending::Kind::unknown}}));
+    nlohmann::json json{{"timestamp", told.timestamp}, {"writer", told.writer}};
     if (writes)
       json["repeated"] = told.repeated;
     else
-      json["value"] = told.timestamp == 0 ? Json() : Json(told.value);
+      json["value"] = told.timestamp == 0 ? nlohmann::json() : nlohmann::json(told.value);
     answer(answer_of(200, json));
   });
 }

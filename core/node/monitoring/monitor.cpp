@@ -5,9 +5,9 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <memory>
-#include <nlohmann/json.hpp>
 #include <optional>
 
+#include "base/json_writer.h"
 #include "base/text.h"
 #include "node/live/reporter.h"
 #include "node/tls/certificate_watch.h"
@@ -157,9 +157,7 @@ void Monitor::health(HealthReply reply) const {
     if (!has_quorum) json["reason"] = ending.text;
     // Open connections outlive a certificate, so the quorum may answer although no client can connect.
     if (const auto first = first_needed_certificate(node.metrics())) add_certificate_health(*first, json);
-    std::exchange(*waiting, nullptr)(
-        json["healthy"].get<bool>(),
-        json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
+    std::exchange(*waiting, nullptr)(json["healthy"].get<bool>(), json_line(json) + "\n");
   };
   timer->async_wait([finish](boost::system::error_code) {
     finish({Ending::Kind::never, concat("no quorum answered within ", kHealthTimeout.count(), " ms")});

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/plain_line.h"
+#include "base/json_writer.h"
 #include "base/text.h"
 #include "node/live/reported_event.h"
 #include "node/platform/clock.h"
@@ -64,24 +64,22 @@ std::vector<std::string> Watcher::problems() const {
 }
 
 std::string Watcher::status_line() const {
-  std::string servers;
+  Json servers = Json::array();
   for (const Watched& watched : servers_) {
     const ServerLink& link = *watched.link;
     const std::string problem = problem_of(link);
     if (!link.connected() && problem.empty()) continue;
-    servers +=
-        concat(servers.empty() ? "" : ",", R"({"id":)", link.address.id, R"(,"at":)",
-               json_string_literal(text_of(link.address)), R"(,"problem":)", json_string_literal(problem));
-    if (watched.replaced) servers += R"(,"problem_id":"new_data_directory")";
+    Json server{{"id", link.address.id}, {"at", text_of(link.address)}, {"problem", problem}};
+    if (watched.replaced) server["problem_id"] = "new_data_directory";
     if (link.connected())
-      servers +=
-          concat(R"(,"page":)", link.welcome()->page_port, R"(,"directory":")",
-                 hex16(link.welcome()->directory), R"(","role":)", json_string_literal(link.summary().role),
-                 R"(,"lag_us":)", std::max<int64_t>(now_us() - link.complete_us(), 0), R"(,"disk_write_us":)",
-                 link.summary().disk_write_us);
-    servers += "}";
+      server.update({{"page", link.welcome()->page_port},
+                     {"directory", hex16(link.welcome()->directory)},
+                     {"role", link.summary().role},
+                     {"lag_us", std::max<int64_t>(now_us() - link.complete_us(), 0)},
+                     {"disk_write_us", link.summary().disk_write_us}});
+    servers.push_back(std::move(server));
   }
-  return concat(R"({"status":{"utc_us":)", unix_time_us(), R"(,"servers":[)", servers, "]}}\n");
+  return json_line({{"status", {{"utc_us", unix_time_us()}, {"servers", servers}}}}) + "\n";
 }
 
 void Watcher::add_link(const ServerAddress& address, bool given) {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <memory>
 
-#include "base/plain_line.h"
+#include "base/json_writer.h"
 #include "base/text.h"
 #include "trace/events.h"
 #include "trace/trace_writer.h"
@@ -99,9 +99,8 @@ CaseResult CaseDriver::result() const {
 
 std::string CaseDriver::trace(const CaseResult& result, const std::string& program,
                               const std::string& replay) const {
-  const std::string events =
-      testbed.cluster.trace(concat(R"(,"test":{"program":)", json_string_literal(program), R"(,"seed":")",
-                                   played_.seed, R"(","replay":)", json_string_literal(replay), "}"));
+  const Json test{{"program", program}, {"seed", concat(played_.seed)}, {"replay", replay}};
+  const std::string events = testbed.cluster.trace(",\"test\":" + json_line(test));
   return result.failure || !result.undecided ? events + verdict_line(result) : events;
 }
 

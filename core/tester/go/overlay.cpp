@@ -4,9 +4,9 @@
 #include <cctype>
 #include <fstream>
 
+#include "base/json_writer.h"
 #include "base/text.h"
 #include "tester/embedded/embedded_files.h"
-#include "tester/json_writer.h"
 #include "tester/process/subprocess.h"
 
 namespace paxoscope::testing {
@@ -193,7 +193,7 @@ void watch_loops(const LabSolution& solution, const std::filesystem::path& direc
     for (const GoLoop& loop : open_ended_loops(text)) {
       const auto line = std::count(text.data(), text.data() + loop.body, '\n') + 1;
       const std::string place = concat(file.path.lexically_relative(solution.directory).string(), ":", line);
-      loops += concat("{Place: ", json_line(place), "},");
+      loops += concat("{Place: ", json_line(Json(place)), "},");
       calls.emplace(loop.start, concat("paxoscopeLoops[", count, "].Enter();"));
       calls.emplace(loop.body, concat("paxoscopeLoops[", count++, "].Turn();"));
     }

@@ -4,8 +4,8 @@
 #include <cstdint>
 
 #include "base/json_parser.h"
+#include "base/json_writer.h"
 #include "base/result.h"
-#include "tester/json_writer.h"
 #include "tester/model/transcript.h"
 
 namespace paxoscope::testing {

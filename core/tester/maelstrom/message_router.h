@@ -9,7 +9,7 @@
 #include <tuple>
 
 #include "base/json_parser.h"
-#include "tester/json_writer.h"
+#include "base/json_writer.h"
 #include "tester/model/transcript.h"
 
 namespace paxoscope::testing {

@@ -3,7 +3,7 @@
 #include <bit>
 #include <string_view>
 
-#include "base/plain_line.h"
+#include "base/json_writer.h"
 #include "base/rng.h"
 #include "base/text.h"
 #include "base/words.h"
@@ -125,27 +125,30 @@ std::vector<SweepRow> empty_rows() {
 }
 
 /// Returns the array that public/atlas-data.js reads.
-std::string result_json(const SweepRow& row) {
+Json result_json(const SweepRow& row) {
   // The lowest seed is the most likely to have the names in the picture.
   const SeedResult* shown = &row.worst();
   for (const SeedResult& run : row.runs)
     if (run.outcome == shown->outcome && run.seed < shown->seed) shown = &run;
   const SeedResult& median = row.median();
-  return concat("[", static_cast<int>(shown->outcome), ",", row.count(shown->outcome), ",",
-                median.outcome < RunOutcome::stuck ? concat((median.downtime_us + 500) / 1000) : "null", ",",
-                row.leader_changes().median, ",", shown->seed, ",", shown->last_event, "]");
+  const Json downtime_ms =
+      median.outcome < RunOutcome::stuck ? Json((median.downtime_us + 500) / 1000) : Json();
+  return {static_cast<int>(shown->outcome),
+          row.count(shown->outcome),
+          downtime_ms,
+          row.leader_changes().median,
+          shown->seed,
+          shown->last_event};
 }
 
-std::string paper_json(const char* script) {
-  std::string claims;
+Json paper_json(const char* script) {
+  Json claims = Json::array();
   for (const SweepRow& row : empty_rows()) {
     const Published* claim = published(row.protocol->info().id, script);
-    append_item(claims, ",",
-                claim == nullptr ? "null"
-                                 : concat("{\"recovers\":", claim->recovers ? "true" : "false",
-                                          ",\"difference\":", json_string_literal(claim->difference), "}"));
+    claims.push_back(
+        claim == nullptr ? Json() : Json{{"recovers", claim->recovers}, {"difference", claim->difference}});
   }
-  return concat("{\"script\":", json_string_literal(script), ",\"claims\":[", claims, "]}");
+  return {{"script", script}, {"claims", claims}};
 }
 
 }  // namespace
@@ -170,18 +173,16 @@ std::vector<Case> all_cases() {
 }
 
 std::string header_line(uint64_t seeds) {
-  std::string names, clusters;
+  Json header{{"seeds", seeds}};
   for (const SweepRow& row : empty_rows())
-    append_item(names, ",", "{\"id\":", json_string_literal(row.protocol->info().id),
-                ",\"name\":", json_string_literal(full_protocol_name(row.protocol->info())), "}");
+    header["protocols"].push_back(
+        Json{{"id", row.protocol->info().id}, {"name", full_protocol_name(row.protocol->info())}});
   for (const uint32_t servers : kClusterSizes) {
-    std::string namings;
-    for (uint64_t seed = 1; seed <= seeds; ++seed)
-      append_item(namings, ",", json_string_literal(naming_for(servers, seed)));
-    append_item(clusters, ",", "\"", servers, "\":{\"setup\":", json_string_literal(setup_text(servers)),
-                ",\"namings\":[", namings, "]}");
+    Json namings = Json::array();
+    for (uint64_t seed = 1; seed <= seeds; ++seed) namings.push_back(naming_for(servers, seed));
+    header["clusters"][concat(servers)] = {{"setup", setup_text(servers)}, {"namings", namings}};
   }
-  return concat("{\"seeds\":", seeds, ",\"protocols\":[", names, "],\"clusters\":{", clusters, "}}");
+  return json_line(header);
 }
 
 std::string case_line(const Case& tested, uint64_t seeds) {
@@ -190,14 +191,14 @@ std::string case_line(const Case& tested, uint64_t seeds) {
     const Scenario scenario = renamed_scenario(tested, seed);
     for (SweepRow& row : rows) row.add(play_seed(*row.protocol, scenario, seed));
   }
-  std::string results;
-  for (const SweepRow& row : rows) append_item(results, ",", result_json(row));
-  return concat("{\"family\":", json_string_literal(tested.family), ",\"servers\":", tested.servers,
-                ",\"fault\":", json_string_literal(tested.fault),
-                ",\"quorum\":", tested.has_quorum ? "true" : "false",
-                ",\"steps\":", json_string_literal(steps_text(tested)),
-                tested.paper != nullptr ? ",\"paper\":" + paper_json(tested.paper) : "", ",\"results\":[",
-                results, "]}");
+  Json line{{"family", tested.family},
+            {"servers", tested.servers},
+            {"fault", tested.fault},
+            {"quorum", tested.has_quorum},
+            {"steps", steps_text(tested)}};
+  if (tested.paper != nullptr) line["paper"] = paper_json(tested.paper);
+  for (const SweepRow& row : rows) line["results"].push_back(result_json(row));
+  return json_line(line);
 }
 
 }  // namespace paxoscope::atlas

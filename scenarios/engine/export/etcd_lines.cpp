@@ -9,12 +9,10 @@ namespace paxoscope::etcd {
 
 namespace {
 
-std::string quoted(uint64_t id) { return "\"" + std::to_string(id) + "\""; }
-
-std::string ids(const raft::Servers& servers) {
-  std::string text = "[";
-  for (ServerId id : servers) text += (text.size() > 1 ? "," : "") + quoted(id);
-  return text + "]";
+Json ids(const raft::Servers& servers) {
+  Json list = Json::array();
+  for (ServerId id : servers) list.push_back(concat(id));
+  return list;
 }
 
 const char* role_name(raft::Role role) {
@@ -39,15 +37,10 @@ TracedMessage raised(TracedMessage m) {
   return m;
 }
 
-std::string message_text(const TracedMessage& own) {
+Json message_json(const TracedMessage& own) {
   const TracedMessage m = raised(own);
-  const auto field = [](const char* name, uint64_t value) {
-    return std::string(",\"") + name + "\":" + std::to_string(value);
-  };
-  return std::string("{\"type\":\"") + m.type + "\"" + field("term", m.term) + ",\"from\":" + quoted(m.from) +
-         ",\"to\":" + quoted(m.to) + field("entries", m.entries) + field("logTerm", m.log_term) +
-         field("index", m.index) + field("commit", m.commit) + ",\"vote\":\"0\",\"reject\":" +
-         (m.reject ? "true" : "false") + field("rejectHint", m.reject_hint) + "}";
+  return {{"type", m.type},   {"term", m.term},     {"from", concat(m.from)}, {"to", concat(m.to)}, {"entries", m.entries},      {"logTerm", m.log_term},
+          {"index", m.index}, {"commit", m.commit}, {"vote", "0"},            {"reject", m.reject}, {"rejectHint", m.reject_hint}};
 }
 
 }  // namespace
@@ -120,27 +113,25 @@ TracedMessage own_ack(ServerId server, raft::Term term, LogIndex log) {
 
 /// The counter is the first text that differs, so that a sort by text keeps the order: the published script sorts.
 void Lines::write(const std::string& name, ServerId server, const TracedState& state, const TracedMessage* message,
-                  const std::string& prop) {
+                  const Json& prop) {
   const uint64_t first = state.founded ? 1 : 0;
   const uint64_t term = state.term == 0 ? first : uint64_t{state.term} + 1;
   std::string number = std::to_string(++number_);
   number.insert(0, number.size() < 9 ? 9 - number.size() : 0, '0');
-  out_ << "{\"tag\":\"trace\",\"line\":\"" << number << "\",\"time_us\":" << time_us_
-       << ",\"event\":{\"name\":\"" << name << "\",\"nid\":" << quoted(server)
-       << ",\"state\":{\"term\":" << term << ",\"vote\":" << quoted(state.vote)
-       << ",\"commit\":" << state.commit + first << "},\"role\":\"" << role_name(state.role)
-       << "\",\"log\":" << state.log + first << ",\"conf\":[" << ids(state.voters) << ","
-       << ids(state.outgoing) << "]";
-  if (message != nullptr) out_ << ",\"msg\":" << message_text(*message);
-  if (!prop.empty()) out_ << ",\"prop\":{" << prop << "}";
-  out_ << "}}\n";
+  Json event{{"name", name},
+             {"nid", concat(server)},
+             {"state", {{"term", term}, {"vote", concat(state.vote)}, {"commit", state.commit + first}}},
+             {"role", role_name(state.role)},
+             {"log", state.log + first},
+             {"conf", Json::array({ids(state.voters), ids(state.outgoing)})}};
+  if (message != nullptr) event["msg"] = message_json(*message);
+  if (!prop.is_null()) event["prop"] = prop;
+  out_ << json_line({{"tag", "trace"}, {"line", number}, {"time_us", time_us_}, {"event", event}}) << '\n';
 }
 
-std::string change_prop(const raft::Membership& from, const raft::Membership& to) {
-  std::string changes;
-  const auto add = [&](ServerId id, const char* action) {
-    append_item(changes, ",", "{\"nid\":", quoted(id), ",\"action\":\"", action, "\"}");
-  };
+Json change_prop(const raft::Membership& from, const raft::Membership& to) {
+  Json change;
+  const auto add = [&](ServerId id, const char* action) { change["changes"].push_back(Json{{"nid", concat(id)}, {"action", action}}); };
   for (ServerId id : to.voters)
     if (!from.voters.contains(id)) add(id, "AddNewServer");
   for (ServerId id : to.learners)
@@ -148,13 +139,11 @@ std::string change_prop(const raft::Membership& from, const raft::Membership& to
   for (ServerId id : from.everybody())
     if (from.joint() ? !to.has(id) && !from.outgoing.contains(id) : !to.voters.contains(id) && !to.listens(id))
       add(id, "RemoveServer");
-  std::string text = "\"cc\":{";
-  if (!changes.empty()) text += "\"changes\":[" + changes + "],";
-  text += "\"newconf\":" + ids(to.voters);
-  if (to.joint()) text += ",\"outgoing\":" + ids(to.outgoing);
-  return text + "}";
+  change["newconf"] = ids(to.voters);
+  if (to.joint()) change["outgoing"] = ids(to.outgoing);
+  return {{"cc", change}};
 }
 
-std::string applied_prop(const raft::Servers& voters) { return "\"cc\":{\"newconf\":" + ids(voters) + "}"; }
+Json applied_prop(const raft::Servers& voters) { return {{"cc", {{"newconf", ids(voters)}}}}; }
 
 }  // namespace paxoscope::etcd

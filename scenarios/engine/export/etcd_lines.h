@@ -7,6 +7,7 @@
 #include <ostream>
 #include <string>
 
+#include "base/json_writer.h"
 #include "raft/state/steps.h"
 #include "raft/adapter/raft_replica.h"
 
@@ -53,9 +54,9 @@ class Lines {
  public:
   explicit Lines(std::ostream& out) : out_(out) {}
   void at(TimeUs time_us) { time_us_ = time_us; }
-  /// `prop`: the fields of the object of that name, or "".
+  /// `prop`: the object of that name, or null.
   void write(const std::string& name, ServerId server, const TracedState& state, const TracedMessage* message = nullptr,
-             const std::string& prop = "");
+             const Json& prop = Json());
 
  private:
   std::ostream& out_;
@@ -63,8 +64,8 @@ class Lines {
   uint64_t number_ = 0;
 };
 
-/// The fields of `prop` of a ChangeConf and of an ApplyConfChange.
-std::string change_prop(const raft::Membership& from, const raft::Membership& to);
-std::string applied_prop(const raft::Servers& voters);
+/// The `prop` of a ChangeConf and of an ApplyConfChange.
+Json change_prop(const raft::Membership& from, const raft::Membership& to);
+Json applied_prop(const raft::Servers& voters);
 
 }  // namespace paxoscope::etcd

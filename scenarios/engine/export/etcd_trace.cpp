@@ -241,9 +241,9 @@ class Tracer final : public Recorder {
             if (sent.from == id && sent.message && sent.message->term == state.term &&
                 std::string_view(sent.message->about) == "AppendEntriesRequest")
               leave(sent, server);
-        std::string cause;
+        Json cause;
         if (newer && !(hears && delivered_->message->term == step.term) && delivered_)
-          cause = std::string("\"cause\":\"") + (delivered_->message ? delivered_->message->type : delivered_->left_out) + "\"";
+          cause["cause"] = delivered_->message ? delivered_->message->type : delivered_->left_out;
         if (newer) server.forget_answers();
         take_over();
         state.role = raft::Role::follower;
@@ -267,7 +267,7 @@ class Tracer final : public Recorder {
         return;
       case raft::Move::entry:
         lines_.write(step.to ? "ChangeConf" : "Replicate", id, state, nullptr,
-                     step.to ? change_prop(*step.from, *step.to) : "");
+                     step.to ? change_prop(*step.from, *step.to) : Json());
         state.log = step.log + 1;
         return;
       case raft::Move::commit:
@@ -339,7 +339,7 @@ class Tracer final : public Recorder {
   }
 
   void write_send(ServerId id, const TracedServer& server, const TracedMessage& m, bool copy = false) {
-    lines_.write(std::string("Send") + m.about, id, server.state, &m, copy ? "\"copy\":true" : "");
+    lines_.write(std::string("Send") + m.about, id, server.state, &m, copy ? Json{{"copy", true}} : Json());
   }
   void write_copy(const Sent& sent, const TracedServer& server) {
     if (sent.message) write_send(sent.from, server, *sent.message, true);

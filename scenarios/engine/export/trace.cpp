@@ -1,9 +1,9 @@
 #include "scenarios/engine/export/trace.h"
 
 #include "base/hash.h"
-#include "base/plain_line.h"
 #include "base/text.h"
 #include "scenarios/engine/run/event_text.h"
+#include "trace/member_list.h"
 #include "trace/trace_line.h"
 
 namespace paxoscope {
@@ -11,22 +11,27 @@ namespace paxoscope {
 namespace {
 
 std::string notes_json(const std::vector<NoteView>& notes) {
-  std::string text = "[";
+  std::string text;
   for (const NoteView& note : notes) {
-    if (text.size() > 1) text += ",";
-    text += concat("{\"rule\":", json_string_literal(note.rule), ",\"server\":", json_string_literal(server_label(note.server)),
-                    ",\"text\":", json_string_literal(note.sentence), "}");
+    traces::JsonMembers out;
+    out.string("rule", note.rule);
+    out.string("server", server_label(note.server));
+    out.string("text", note.sentence);
+    append_item(text, ",", out.take_object());
   }
-  return text + "]";
+  return "[" + text + "]";
 }
 
 /// Returns the violations that show at the run's present event, separated by commas.
 std::string violations_json(const Run& run) {
   std::string text;
-  for (const Violation& violation : run.violations({}))
-    if (!violation.events.empty() && violation.events.back() == run.event())
-      append_item(text, ",", "{\"check\":", json_string_literal(violation.check), ",\"text\":",
-                  json_string_literal(violation.text), "}");
+  for (const Violation& violation : run.violations({})) {
+    if (violation.events.empty() || violation.events.back() != run.event()) continue;
+    traces::JsonMembers out;
+    out.string("check", violation.check);
+    out.string("text", violation.text);
+    append_item(text, ",", out.take_object());
+  }
   return text;
 }
 
@@ -34,20 +39,25 @@ std::string violations_json(const Run& run) {
 
 std::string trace_line(const Run& run) {
   const EventView event = run.describe_event({});  // A trace has the servers' letters.
-  std::string line = concat("{\"event\":", event.number, ",\"time_us\":", event.time_us, ",\"kind\":",
-                             json_string_literal(event_kind_name(event.kind)));
-  if (event.server != 0) line += ",\"server\":" + json_string_literal(server_label(event.server));
-  if (event.message_id != 0) line += concat(",\"message\":", event.message_id);
-  if (const ArrowRecord* arrow = run.timeline().arrow(event.message_id))
-    line += concat(",\"from\":", json_string_literal(server_label(arrow->from)), ",\"name\":", json_string_literal(type_of(*arrow)),
-                   ",\"family\":", json_string_literal(traces::kFamilyNames[static_cast<size_t>(arrow->family)]));
-  if (event.cause_event != 0) line += concat(",\"cause\":", event.cause_event);
-  line += ",\"title\":" + json_string_literal(event.title);
-  if (!event.reasons.empty()) line += ",\"reasons\":" + json_string_literal(event.reasons);
-  if (event.heartbeat) line += ",\"heartbeat\":true";
-  if (!event.notes.empty()) line += ",\"notes\":" + notes_json(event.notes);
-  if (const std::string violations = violations_json(run); !violations.empty()) line += ",\"violations\":[" + violations + "]";
-  return concat(line, ",\"state_hash\":", json_string_literal(hex16(run.state_hash())), "}");
+  traces::JsonMembers out;
+  out.number("event", event.number);
+  out.number("time_us", event.time_us);
+  out.string("kind", event_kind_name(event.kind));
+  if (event.server != 0) out.string("server", server_label(event.server));
+  out.number_if_set("message", event.message_id);
+  if (const ArrowRecord* arrow = run.timeline().arrow(event.message_id)) {
+    out.string("from", server_label(arrow->from));
+    out.string("name", type_of(*arrow));
+    out.string("family", traces::kFamilyNames[static_cast<size_t>(arrow->family)]);
+  }
+  out.number_if_set("cause", event.cause_event);
+  out.string("title", event.title);
+  if (!event.reasons.empty()) out.string("reasons", event.reasons);
+  out.flag_if_set("heartbeat", event.heartbeat);
+  if (!event.notes.empty()) out.json("notes", notes_json(event.notes));
+  if (const std::string violations = violations_json(run); !violations.empty()) out.json("violations", "[" + violations + "]");
+  out.string("state_hash", hex16(run.state_hash()));
+  return out.take_object();
 }
 
 void write_trace_lines(Run& run, uint64_t first, const std::function<void(const std::string&)>& write) {

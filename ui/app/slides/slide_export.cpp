@@ -4,7 +4,7 @@
 
 #include "base/address.h"
 #include "base/hash.h"
-#include "base/plain_line.h"
+#include "base/json_writer.h"
 #include "base/text.h"
 #include "scenarios/engine/file/server_marks.h"
 #include "ui/app/slides/metrics_slide.h"
@@ -131,26 +131,28 @@ std::string SlideExport::run_key() const {
 }
 
 std::string SlideExport::moments_json() const {
-  std::string branches, choices, suggested;
+  using nlohmann::json;
   const auto position = [](const StripMoment& moment) {
-    return concat("{\"branch\":", moment.branch, ",\"event\":", moment.event);
+    return json{{"branch", moment.branch}, {"event", moment.event}};
   };
+  json branches = json::array(), choices = json::array(), suggested = json::array();
   for (const StripMoments::Source& branch : moments_->branches())
-    append_item(branches, ",", "{\"name\":", json_string_literal(named_label(branch.name, names_)),
-                ",\"last\":", branch.last_event, "}");
+    branches.push_back(json{{"name", named_label(branch.name, names_)}, {"last", branch.last_event}});
   for (const StripMoments::Choice& choice : moments_->choices())
-    append_item(choices, ",", position(choice.moment),
-                ",\"label\":", json_string_literal(named_label(choice.label, names_)), "}");
-  for (const StripMoment& moment : moments_->suggestion()) append_item(suggested, ",", position(moment), "}");
-  return concat("{\"limit\":", kMaxStripMoments, ",\"branches\":[", branches, "],\"choices\":[", choices,
-                "],\"suggestion\":[", suggested, "],\"current\":", position(moments_->current()), "}}");
+    choices.emplace_back(position(choice.moment))["label"] = named_label(choice.label, names_);
+  for (const StripMoment& moment : moments_->suggestion()) suggested.push_back(position(moment));
+  return json_line(json{{"limit", kMaxStripMoments},
+                        {"branches", branches},
+                        {"choices", choices},
+                        {"suggestion", suggested},
+                        {"current", position(moments_->current())}});
 }
 
 std::string SlideExport::description_json(const StripMoment& moment) {
   const StripMoment texts = described(moment);
-  return concat("{\"heading\":", json_string_literal(texts.heading),
-                ",\"caption\":", json_string_literal(texts.caption), ",\"state\":\"",
-                hex16(moments_->fingerprint(moment)), "\"}");
+  return json_line(nlohmann::json{{"heading", texts.heading},
+                                  {"caption", texts.caption},
+                                  {"state", hex16(moments_->fingerprint(moment))}});
 }
 
 bool SlideExport::prepare(SlideKind kind) {

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "base/json_writer.h"
 #include "base/quantity.h"
 #include "history/readers/diagnosis.h"
 #include "history/readers/history_reader.h"
-#include "tester/json_writer.h"
 #include "ui/cli/reports/terminal.h"
 
 namespace paxoscope::command {

@@ -3,8 +3,8 @@
 
 #include <span>
 
+#include "base/json_writer.h"
 #include "scenarios/analysis/metrics/metrics.h"
-#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

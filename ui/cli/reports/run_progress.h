@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "base/json_writer.h"
 #include "scenarios/engine/run/simulation.h"
-#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

@@ -1,8 +1,8 @@
 // The output of `paxoscope solve`.
 #pragma once
 
+#include "base/json_writer.h"
 #include "scenarios/teaching/solve/solution.h"
-#include "tester/json_writer.h"
 
 namespace paxoscope::command {
 

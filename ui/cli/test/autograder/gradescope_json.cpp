@@ -1,6 +1,6 @@
 #include <cmath>
 
-#include "tester/json_writer.h"
+#include "base/json_writer.h"
 #include "ui/cli/test/autograder/grade_sheet.h"
 
 namespace paxoscope::command {
