@@ -13,7 +13,7 @@ include(Fonts)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/ui/(arguments|book|cli|desktop|cmake)/")
 if(EMSCRIPTEN)  # The page knows nothing of its C++ source.
-  list(FILTER sources EXCLUDE REGEX "/ui/views/source/")
+  list(FILTER sources EXCLUDE REGEX "/ui/views/tools/source/")
 endif()
 # The table of panels stays apart: a program can bring another one.
 list(FILTER sources EXCLUDE REGEX "/panels/panels\\.cpp$")

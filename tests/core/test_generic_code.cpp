@@ -31,8 +31,8 @@ constexpr const char* kMayNameProtocols[] = {
     "scenarios/engine/file/lesson_text.cpp", "scenarios/teaching/exam/",
     "scenarios/analysis/measure/survival.cpp", "ui/screens/course/topic_cards.cpp",
     "ui/chrome/search/search_panel.cpp", "scenarios/teaching/assignment/ready_made.cpp",
-    "ui/views/clocks/clock_example.h", "ui/views/setup/two_proposers_lab.h", "public/atlas-views.js",
-    "ui/screens/lab/demonstrations.cpp",
+    "ui/views/timeline/clocks/clock_example.h", "ui/views/tools/setup/two_proposers_lab.h",
+    "public/atlas-views.js", "ui/screens/lab/demonstrations.cpp",
     // Traces of other systems' implementations of Raft.
     "core/trace/etcd_events.cpp", "core/trace/line_decoder.cpp",
     "scenarios/engine/recording/safety_checks.cpp",

@@ -1,10 +1,10 @@
 // The table of panels with two more rows.
-#include "ui/views/panels/panels.h"
+#include "ui/views/tools/panels.h"
 
 #include <vector>
 
 #define panels usual_panels
-#include "ui/views/panels/panels.cpp"
+#include "ui/views/tools/panels.cpp"
 #undef panels
 
 namespace paxoscope::ui {

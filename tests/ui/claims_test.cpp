@@ -22,8 +22,8 @@
 #include "tests/files.h"
 #include "tests/required.h"
 #include "ui/views/cluster/message_label.h"
-#include "ui/views/log_view/entry_claims.h"
-#include "ui/views/log_view/log_view.h"
+#include "ui/views/logs/entry_claims.h"
+#include "ui/views/logs/log_view.h"
 #include "view/state_table.h"
 
 namespace paxoscope::ui::claims_test {

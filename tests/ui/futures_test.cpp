@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "tests/ui/shown.h"
-#include "ui/views/log_view/proposals.h"
+#include "ui/views/logs/proposals.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "base/assert.h"
 #include "ui/screens/lab/lab_screen.h"
-#include "ui/views/clocks/clock_example.h"
-#include "ui/views/setup/two_proposers_lab.h"
+#include "ui/views/timeline/clocks/clock_example.h"
+#include "ui/views/tools/setup/two_proposers_lab.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -12,7 +12,7 @@
 #include "ui/book/glossary_links.h"
 #include "ui/book/rule_section.h"
 #include "ui/book/step_figure.h"
-#include "ui/views/algorithm/code_listing.h"
+#include "ui/views/tools/algorithm/code_listing.h"
 
 namespace paxoscope::ui::book {
 namespace {

@@ -19,7 +19,7 @@
 #include "ui/screens/lesson/lesson_words.h"
 #include "ui/views/cluster/messages.h"
 #include "ui/views/cluster/shop_view.h"
-#include "ui/views/history/lesson_history.h"
+#include "ui/views/subjects/focus/lesson_history.h"
 #include "view/fields.h"
 #include "view/spoken.h"
 

@@ -4,7 +4,7 @@
 #include <set>
 #include <string>
 
-#include "ui/views/print/figure.h"
+#include "ui/views/figures/figure.h"
 
 namespace paxoscope::ui::book {
 

@@ -5,7 +5,7 @@
 #include "ui/chrome/navigation.h"
 #include "ui/chrome/topbar.h"
 #include "ui/kit/bar_button.h"
-#include "ui/views/pending/task_view.h"
+#include "ui/views/common/task_view.h"
 
 namespace paxoscope::ui {
 

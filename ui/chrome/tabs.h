@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "ui/views/panels/panels.h"
+#include "ui/views/tools/panels.h"
 
 namespace paxoscope::ui {
 

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "ui/kit/bar_button.h"
-#include "ui/views/pending/task_view.h"
+#include "ui/views/common/task_view.h"
 #include "ui/views/timeline/lab_timeline.h"
 #include "ui/views/timeline/overview.h"
 

@@ -15,11 +15,11 @@
 #include "ui/chrome/navigation.h"
 #include "ui/chrome/share_menu.h"
 #include "ui/kit/bar_button.h"
-#include "ui/views/algorithm/code_listing.h"
-#include "ui/views/live/live_view.h"
+#include "ui/views/tools/algorithm/code_listing.h"
+#include "ui/views/recording/live/live_view.h"
 #include "ui/views/menus/cluster_sizes.h"
-#include "ui/views/script/steps.h"
-#include "ui/views/setup/ready_setups.h"
+#include "ui/views/tools/script/steps.h"
+#include "ui/views/tools/setup/ready_setups.h"
 
 namespace paxoscope::ui {
 namespace {

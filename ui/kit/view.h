@@ -82,11 +82,11 @@ using SearchApart = std::function<bool(Exploration& so_far)>;
 /// Has the platform do what search_from() does.
 using StartSearch = SearchApart (*)(const Run& run, const std::string& claim);
 
-class CauseCache;  // ui/views/causes/cause_cache.h
-class ProgressWatch;  // ui/views/progress/progress_watch.h
-struct DebugState;  // ui/views/algorithm/debug_state.h
-struct LiveView;  // ui/views/live/live_view.h
-struct TaskView;  // ui/views/pending/task_view.h
+class CauseCache;  // ui/views/tools/causes/cause_cache.h
+class ProgressWatch;  // ui/views/common/progress_watch.h
+struct DebugState;  // ui/views/common/debug_state.h
+struct LiveView;  // ui/views/recording/live/live_view.h
+struct TaskView;  // ui/views/common/task_view.h
 
 /// All of a frame but the moment: whoever shows another moment, or what one server knows of it, hands this on as it is.
 struct FrameSetting {

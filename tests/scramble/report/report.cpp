@@ -17,7 +17,7 @@
 #include "tests/scramble/report/facts.h"
 #include "tests/ui/screen.h"
 #include "ui/screens/lesson/screen.h"
-#include "ui/views/print/figure.h"
+#include "ui/views/figures/figure.h"
 
 namespace paxoscope::scramble {
 namespace {

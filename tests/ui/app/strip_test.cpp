@@ -13,8 +13,8 @@
 #include "ui/app/slides/strip_slide.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/kit/svg/svg.h"
-#include "ui/views/log_view/log_view.h"
-#include "ui/views/print/figure.h"
+#include "ui/views/figures/figure.h"
+#include "ui/views/logs/log_view.h"
 
 namespace paxoscope::ui::strip_test {
 

@@ -9,9 +9,9 @@
 #include "tests/ui/certificates/byzantine_lab.h"
 #include "ui/views/cluster/client_box.h"
 #include "ui/views/cluster/gestures.h"
-#include "ui/views/log_view/byzantine_marks.h"
-#include "ui/views/log_view/request_colours.h"
-#include "ui/views/print/pictures.h"
+#include "ui/views/figures/pictures.h"
+#include "ui/views/logs/byzantine_marks.h"
+#include "ui/views/logs/request_colours.h"
 
 namespace paxoscope::ui::certificates_test {
 

@@ -1,7 +1,7 @@
 // Exported drawings stay well-formed XML whatever a scenario's text contains.
 #include "tests/ui/shown.h"
 #include "ui/kit/svg/svg.h"
-#include "ui/views/print/sheet.h"
+#include "ui/views/figures/sheet.h"
 
 namespace paxoscope::ui::escaping_test {
 

@@ -11,7 +11,7 @@
 #include "ui/app/slides/slide_export.h"
 #include "ui/book/step_figure.h"
 #include "ui/screens/solve/examples.h"
-#include "ui/views/spacetime/label_placer.h"
+#include "ui/views/timeline/spacetime/label_placer.h"
 
 namespace paxoscope::ui::diagrams_test {
 

@@ -1,5 +1,5 @@
 // Exported figures come from the same views as the screen.
-#include "ui/views/print/figure.h"
+#include "ui/views/figures/figure.h"
 
 #include <doctest/doctest.h>
 
@@ -13,7 +13,7 @@
 #include "ui/kit/svg/svg.h"
 #include "ui/kit/svg/svg_canvas.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/progress/progress_watch.h"
+#include "ui/views/common/progress_watch.h"
 
 namespace paxoscope::ui::figure_test {
 

@@ -9,7 +9,7 @@
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "ui/app/open_files.h"
-#include "ui/views/panels/panels.h"
+#include "ui/views/tools/panels.h"
 
 namespace paxoscope::ui::maximized_test {
 

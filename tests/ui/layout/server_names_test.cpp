@@ -11,7 +11,7 @@
 #include "tests/server_letters.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
-#include "ui/views/panels/panels.h"
+#include "ui/views/tools/panels.h"
 
 namespace paxoscope::ui::server_names_layout_test {
 

@@ -1,5 +1,5 @@
 // The state table view, in the rectangles that the lab gives it.
-#include "ui/views/state_table/state_table.h"
+#include "ui/views/logs/state_table/state_table.h"
 
 #include <doctest/doctest.h>
 
@@ -10,7 +10,7 @@
 #include "tests/required.h"
 #include "tests/ui/layout/layout_check.h"
 #include "tests/ui/shown.h"
-#include "ui/views/print/pictures.h"
+#include "ui/views/figures/pictures.h"
 #include "ui/views/timeline/timeline.h"
 #include "view/knowledge.h"
 

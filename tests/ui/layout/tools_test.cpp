@@ -14,7 +14,7 @@
 #include "tests/ui/shown.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/step_text.h"
-#include "ui/views/panels/panels.h"
+#include "ui/views/tools/panels.h"
 
 namespace paxoscope::ui::tools_test {
 

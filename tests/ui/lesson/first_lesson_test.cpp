@@ -9,7 +9,7 @@
 #include "tests/scenarios/fixture.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/shown.h"
-#include "ui/views/print/sheet.h"
+#include "ui/views/figures/sheet.h"
 
 namespace paxoscope::ui::first_lesson_test {
 

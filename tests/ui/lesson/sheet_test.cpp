@@ -2,7 +2,7 @@
 #include "scenarios/builtin.h"
 #include "tests/ui/shown.h"
 #include "ui/kit/svg/svg.h"
-#include "ui/views/print/sheet.h"
+#include "ui/views/figures/sheet.h"
 
 namespace paxoscope::ui {
 namespace {

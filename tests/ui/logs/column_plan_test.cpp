@@ -1,5 +1,5 @@
 // Which indexes of the logs get a column: folding, shrinking and scrolling, in that order.
-#include "ui/views/state_area/column_plan.h"
+#include "ui/views/log_column/column_plan.h"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
 // The lab's log column, drawn by itself over real runs.
-#include "ui/views/state_area/log_area.h"
+#include "ui/views/log_column/log_area.h"
 
 #include <algorithm>
 #include <cstdlib>

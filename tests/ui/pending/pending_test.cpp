@@ -3,7 +3,7 @@
 
 #include "tests/ui/input.h"
 #include "tests/ui/shown.h"
-#include "ui/views/pending/pending_list.h"
+#include "ui/views/tools/pending/pending_list.h"
 
 namespace paxoscope::ui::pending_test {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "tests/ui/input.h"
 #include "ui/chrome/wrapped_text.h"
-#include "ui/views/panels/panels.h"
+#include "ui/views/tools/panels.h"
 
 namespace paxoscope::ui::reference_test {
 

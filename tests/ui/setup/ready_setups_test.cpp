@@ -1,5 +1,5 @@
 // Naming the servers, and Paxos with two proposers and three acceptors.
-#include "ui/views/setup/ready_setups.h"
+#include "ui/views/tools/setup/ready_setups.h"
 
 #include <string>
 #include <vector>

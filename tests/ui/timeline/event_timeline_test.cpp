@@ -1,7 +1,7 @@
 // The timeline in event order.
 #include "tests/ui/input.h"
-#include "ui/views/print/pictures.h"
-#include "ui/views/spacetime/event_columns.h"
+#include "ui/views/figures/pictures.h"
+#include "ui/views/timeline/spacetime/event_columns.h"
 #include "ui/views/timeline/timeline.h"
 
 namespace paxoscope::ui::event_timeline_test {

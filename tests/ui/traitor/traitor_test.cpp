@@ -9,7 +9,7 @@
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/shown.h"
-#include "ui/views/print/pictures.h"
+#include "ui/views/figures/pictures.h"
 #include "ui/views/timeline/timeline.h"
 #include "view/lookup.h"
 

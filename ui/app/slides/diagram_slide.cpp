@@ -6,8 +6,8 @@
 #include "base/text.h"
 #include "ui/app/slides/slide_scene.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/print/figure.h"
-#include "ui/views/spacetime/message_arrows.h"
+#include "ui/views/figures/figure.h"
+#include "ui/views/timeline/spacetime/message_arrows.h"
 
 namespace paxoscope::ui {
 namespace {

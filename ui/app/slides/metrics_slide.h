@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/screens/slide/slide.h"
-#include "ui/views/metrics/plot.h"
+#include "ui/views/tools/metrics/plot.h"
 
 namespace paxoscope::ui {
 

@@ -5,8 +5,8 @@
 #include "base/text.h"
 #include "ui/app/slides/animation.h"
 #include "ui/app/slides/cluster_slide.h"
-#include "ui/views/log_view/entry_focus.h"
-#include "ui/views/print/figure.h"
+#include "ui/views/figures/figure.h"
+#include "ui/views/logs/entry_focus.h"
 
 namespace paxoscope::ui {
 namespace {

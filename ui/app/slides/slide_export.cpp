@@ -10,7 +10,7 @@
 #include "ui/app/slides/metrics_slide.h"
 #include "ui/app/slides/strip_slide.h"
 #include "ui/chrome/lms_package.h"
-#include "ui/views/print/figure.h"
+#include "ui/views/figures/figure.h"
 #include "view/server_names.h"
 
 namespace paxoscope::ui {

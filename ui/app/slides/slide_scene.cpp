@@ -7,8 +7,8 @@
 #include "base/sort_items.h"
 #include "base/text.h"
 #include "ui/kit/draw.h"
-#include "ui/views/spacetime/label_placer.h"
-#include "ui/views/spacetime/message_arrows.h"
+#include "ui/views/timeline/spacetime/label_placer.h"
+#include "ui/views/timeline/spacetime/message_arrows.h"
 #include "view/message_text.h"
 
 namespace paxoscope::ui {

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "ui/views/clocks/clock_diagram.h"
-#include "ui/views/spacetime/run_scene.h"
+#include "ui/views/timeline/clocks/clock_diagram.h"
+#include "ui/views/timeline/spacetime/run_scene.h"
 
 namespace paxoscope::ui {
 

@@ -13,8 +13,8 @@
 #include "scenarios/engine/run/analysis/log_conflicts.h"
 #include "scenarios/engine/run/mark_labels.h"
 #include "scenarios/teaching/lesson/play.h"
-#include "ui/views/log_view/byzantine_marks.h"
-#include "ui/views/log_view/log_view.h"
+#include "ui/views/logs/byzantine_marks.h"
+#include "ui/views/logs/log_view.h"
 #include "view/difference.h"
 
 namespace paxoscope::ui {

@@ -10,9 +10,9 @@
 #include "ui/kit/svg/svg_canvas.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/look.h"
-#include "ui/views/log_view/byzantine_marks.h"
-#include "ui/views/print/figure.h"
-#include "ui/views/state_table/state_table.h"
+#include "ui/views/figures/figure.h"
+#include "ui/views/logs/byzantine_marks.h"
+#include "ui/views/logs/state_table/state_table.h"
 #include "view/difference.h"
 
 namespace paxoscope::ui {

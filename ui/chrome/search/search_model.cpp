@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "scenarios/teaching/reference/data_files.h"
-#include "ui/views/panels/panels.h"
+#include "ui/views/tools/panels.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -8,11 +8,11 @@
 #include "ui/screens/assignment/goal_bar.h"
 #include "ui/screens/lab/lab_export.h"
 #include "ui/screens/lab/lab_keys.h"
-#include "ui/views/following/server_following.h"
-#include "ui/views/legend/lab_legend.h"
+#include "ui/views/common/server_following.h"
+#include "ui/views/common/task_view.h"
+#include "ui/views/log_column/log_area.h"
+#include "ui/views/logs/legend/lab_legend.h"
 #include "ui/views/menus/menus.h"
-#include "ui/views/pending/task_view.h"
-#include "ui/views/state_area/log_area.h"
 
 namespace paxoscope::ui {
 

@@ -12,7 +12,7 @@
 #include "ui/screens/assignment/task_forms.h"
 #include "ui/screens/common/run_player.h"
 #include "ui/screens/lab/workspace.h"
-#include "ui/views/algorithm/debug_state.h"
+#include "ui/views/common/debug_state.h"
 
 namespace paxoscope::ui {
 

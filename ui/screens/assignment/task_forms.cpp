@@ -9,7 +9,7 @@
 #include "ui/chrome/lms_package.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/navigation.h"
-#include "ui/views/algorithm/code_listing.h"
+#include "ui/views/tools/algorithm/code_listing.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -13,7 +13,7 @@
 #include "ui/screens/author/server_line.h"
 #include "ui/screens/lesson/parts.h"
 #include "ui/screens/lesson/state_picture.h"
-#include "ui/views/certificates/certificate_view.h"
+#include "ui/views/logs/certificates/certificate_view.h"
 #include "ui/views/cluster/links.h"
 
 namespace paxoscope::ui {

@@ -9,7 +9,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/screens/history/history_finding.h"
 #include "ui/views/history/history_view.h"
-#include "ui/views/legend/legend.h"
+#include "ui/views/logs/legend/legend.h"
 
 namespace paxoscope::ui {
 

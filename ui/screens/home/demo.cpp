@@ -9,7 +9,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/screens/common/simulated_source.h"
 #include "ui/views/cluster/cluster_view.h"
-#include "ui/views/script/steps.h"
+#include "ui/views/tools/script/steps.h"
 
 namespace paxoscope::ui {
 namespace {

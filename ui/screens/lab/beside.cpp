@@ -11,11 +11,11 @@
 #include "ui/kit/magnified.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/standing_view.h"
-#include "ui/views/algorithm/code_listing.h"
-#include "ui/views/state_area/log_area.h"
-#include "ui/views/log_view/proposals.h"
+#include "ui/views/tools/algorithm/code_listing.h"
+#include "ui/views/log_column/log_area.h"
+#include "ui/views/logs/proposals.h"
 #include "ui/views/menus/menus.h"
-#include "ui/views/progress/progress_watch.h"
+#include "ui/views/common/progress_watch.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {

@@ -10,7 +10,7 @@
 #include "ui/screens/lab/side_analysis.h"
 #include "ui/screens/lab/standing.h"
 #include "ui/views/cluster/stage.h"
-#include "ui/views/panels/panels.h"
+#include "ui/views/tools/panels.h"
 #include "ui/views/timeline/timeline.h"
 
 namespace paxoscope::ui {

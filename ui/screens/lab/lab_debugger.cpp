@@ -15,7 +15,7 @@
 #include "scenarios/engine/file/writer.h"
 #include "scenarios/engine/recording/event_store.h"
 #include "scenarios/engine/run/run.h"
-#include "ui/views/algorithm/code_listing.h"
+#include "ui/views/tools/algorithm/code_listing.h"
 #include "view/server_names.h"
 
 namespace paxoscope::ui {

@@ -11,7 +11,7 @@
 #include "ui/screens/common/run_player.h"
 #include "ui/screens/lab/lab_runs.h"
 #include "ui/screens/lab/workspace.h"
-#include "ui/views/algorithm/debug_state.h"
+#include "ui/views/common/debug_state.h"
 
 namespace paxoscope::ui {
 

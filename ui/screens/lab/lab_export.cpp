@@ -5,12 +5,12 @@
 #include "scenarios/engine/export/trace.h"
 #include "scenarios/engine/recording/live_trace.h"
 #include "scenarios/engine/run/experiment_file.h"
-#include "ui/views/print/figure.h"
-#include "ui/views/print/focus_figure.h"
-#include "ui/views/print/pictures.h"
-#include "ui/views/print/sheet.h"
+#include "ui/views/figures/figure.h"
+#include "ui/views/figures/focus_figure.h"
+#include "ui/views/figures/pictures.h"
+#include "ui/views/figures/sheet.h"
+#include "ui/views/log_column/future_selection.h"
 #include "ui/views/recording/tested_frame.h"
-#include "ui/views/shadow/future_selection.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -7,11 +7,11 @@
 #include "ui/chrome/control_bar.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/common/run_player.h"
+#include "ui/views/log_column/log_area.h"
 #include "ui/views/menus/menus.h"
-#include "ui/views/panels/panels.h"
 #include "ui/views/recording/tested_frame.h"
-#include "ui/views/script/steps.h"
-#include "ui/views/state_area/log_area.h"
+#include "ui/views/tools/panels.h"
+#include "ui/views/tools/script/steps.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {

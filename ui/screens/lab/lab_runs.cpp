@@ -13,7 +13,7 @@
 #include "ui/kit/view.h"
 #include "ui/screens/common/simulated_source.h"
 #include "ui/screens/lab/demonstrations.h"
-#include "ui/views/setup/ready_setups.h"
+#include "ui/views/tools/setup/ready_setups.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "scenarios/engine/recording/recording.h"
 #include "ui/screens/common/run_player.h"
-#include "ui/views/live/live_view.h"
+#include "ui/views/recording/live/live_view.h"
 
 namespace paxoscope::ui {
 

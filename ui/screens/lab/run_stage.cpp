@@ -6,7 +6,7 @@
 #include "ui/kit/magnified.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/step_bar.h"
-#include "ui/views/state_area/log_area.h"
+#include "ui/views/log_column/log_area.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -4,8 +4,8 @@
 #include <optional>
 
 #include "ui/kit/view.h"
-#include "ui/views/causes/cause_cache.h"
-#include "ui/views/progress/progress_watch.h"
+#include "ui/views/common/progress_watch.h"
+#include "ui/views/tools/causes/cause_cache.h"
 
 namespace paxoscope::ui {
 

@@ -8,8 +8,8 @@
 #include "scenarios/analysis/availability/run_outcome.h"
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/metrics/plot.h"
 #include "ui/views/timeline/timeline.h"
+#include "ui/views/tools/metrics/plot.h"
 #include "view/describe_text.h"
 
 namespace paxoscope::ui {

@@ -11,11 +11,11 @@
 #include "trace/text_pool.h"
 #include "ui/kit/bar_button.h"
 #include "ui/screens/lab/step_text.h"
-#include "ui/views/log_view/entry_claims.h"
-#include "ui/views/progress/progress_watch.h"
-#include "ui/views/progress/verdict_chip.h"
+#include "ui/views/common/progress_watch.h"
+#include "ui/views/common/verdict_chip.h"
+#include "ui/views/logs/entry_claims.h"
 #include "ui/views/recording/tested_frame.h"
-#include "ui/views/traitor/tray_model.h"
+#include "ui/views/tools/traitor/tray_model.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "scenarios/engine/file/emphasis.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/following/server_following.h"
+#include "ui/views/common/server_following.h"
 
 namespace paxoscope::ui {
 

@@ -15,12 +15,12 @@
 #include "ui/screens/lab/run_stage.h"
 #include "ui/screens/lab/server_picker.h"
 #include "ui/screens/lab/step_bar.h"
-#include "ui/views/log_view/entry_claims.h"
+#include "ui/views/logs/entry_claims.h"
 #include "ui/views/recording/tested_frame.h"
-#include "ui/views/script/steps.h"
 #include "ui/views/timeline/phase_diagram.h"
-#include "ui/views/traitor/tray_model.h"
-#include "ui/views/watch/watch_bar.h"
+#include "ui/views/tools/script/steps.h"
+#include "ui/views/tools/traitor/tray_model.h"
+#include "ui/views/tools/watch/watch_bar.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {

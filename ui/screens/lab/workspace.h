@@ -7,7 +7,7 @@
 #include "ui/chrome/layout.h"
 #include "ui/chrome/phone.h"
 #include "ui/screens/lab/beside.h"
-#include "ui/views/panels/panels.h"
+#include "ui/views/tools/panels.h"
 
 namespace paxoscope::ui {
 

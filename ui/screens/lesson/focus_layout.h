@@ -4,7 +4,7 @@
 
 #include "scenarios/teaching/lesson/play.h"
 #include "ui/screens/lesson/look.h"
-#include "ui/views/focus/focus_view.h"
+#include "ui/views/subjects/focus/focus_view.h"
 
 namespace paxoscope::ui {
 

@@ -11,7 +11,7 @@
 #include "ui/screens/lesson/state_picture.h"
 #include "ui/screens/lesson/traitor_tools.h"
 #include "ui/views/cluster/shop_view.h"
-#include "ui/views/print/focus_figure.h"
+#include "ui/views/figures/focus_figure.h"
 
 namespace paxoscope::ui {
 namespace {

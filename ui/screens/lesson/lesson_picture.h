@@ -5,7 +5,7 @@
 
 #include "ui/screens/lesson/shown_lesson.h"
 #include "ui/screens/lesson/sides.h"
-#include "ui/views/print/figure.h"
+#include "ui/views/figures/figure.h"
 
 namespace paxoscope::ui {
 

@@ -10,8 +10,8 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/view.h"
 #include "ui/views/cluster/cluster_view.h"
-#include "ui/views/log_view/entry_focus.h"
-#include "ui/views/log_view/log_view.h"
+#include "ui/views/logs/entry_focus.h"
+#include "ui/views/logs/log_view.h"
 
 namespace paxoscope::ui {
 

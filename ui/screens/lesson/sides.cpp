@@ -9,7 +9,7 @@
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/parts.h"
-#include "ui/views/log_view/entry_claims.h"
+#include "ui/views/logs/entry_claims.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "ui/views/state_table/state_table.h"
+#include "ui/views/logs/state_table/state_table.h"
 
 namespace paxoscope::ui {
 

@@ -7,8 +7,8 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/traitor/tray_model.h"
-#include "ui/views/traitor/tray_view.h"
+#include "ui/views/tools/traitor/tray_model.h"
+#include "ui/views/tools/traitor/tray_view.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -8,9 +8,9 @@
 #include "ui/chrome/lms_package.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/focus_layout.h"
-#include "ui/views/certificates/certificate_rows.h"
-#include "ui/views/certificates/certificate_view.h"
-#include "ui/views/progress/verdict_chip.h"
+#include "ui/views/common/verdict_chip.h"
+#include "ui/views/logs/certificates/certificate_rows.h"
+#include "ui/views/logs/certificates/certificate_view.h"
 #include "view/describe_text.h"
 #include "view/spoken.h"
 

@@ -9,7 +9,7 @@
 #include "scenarios/teaching/lesson/what_if.h"
 #include "ui/screens/lesson/parts.h"
 #include "ui/screens/lesson/sides.h"
-#include "ui/views/progress/progress_watch.h"
+#include "ui/views/common/progress_watch.h"
 
 namespace paxoscope::ui {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "ui/views/clocks/clock_picture.h"
-#include "ui/views/election/suspicion_view.h"
+#include "ui/views/subjects/election/suspicion_view.h"
+#include "ui/views/timeline/clocks/clock_picture.h"
 
 namespace paxoscope::ui {
 

@@ -8,9 +8,9 @@
 #include "ui/kit/svg/svg_canvas.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/look.h"
-#include "ui/views/algorithm/code_listing.h"
-#include "ui/views/print/figure.h"
+#include "ui/views/figures/figure.h"
 #include "ui/views/timeline/timeline.h"
+#include "ui/views/tools/algorithm/code_listing.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "ui/kit/view.h"
-#include "ui/views/legend/legend.h"
+#include "ui/views/logs/legend/legend.h"
 
 namespace paxoscope::ui {
 

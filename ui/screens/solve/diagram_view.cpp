@@ -8,8 +8,8 @@
 #include "ui/screens/solve/diagram_columns.h"
 #include "ui/screens/solve/item_arrows.h"
 #include "ui/screens/solve/question_logs.h"
-#include "ui/views/spacetime/label_placer.h"
-#include "ui/views/spacetime/painter.h"
+#include "ui/views/timeline/spacetime/label_placer.h"
+#include "ui/views/timeline/spacetime/painter.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "ui/kit/draw.h"
-#include "ui/views/spacetime/label_placer.h"
+#include "ui/views/timeline/spacetime/label_placer.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "scenarios/teaching/solve/solution.h"
-#include "ui/views/spacetime/scene.h"
+#include "ui/views/timeline/spacetime/scene.h"
 
 namespace paxoscope::ui {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "scenarios/teaching/solve/solution.h"
-#include "ui/views/log_view/log_view.h"
+#include "ui/views/logs/log_view.h"
 
 namespace paxoscope::ui {
 

@@ -10,8 +10,8 @@
 #include "scenarios/engine/run/analysis/downtime.h"
 #include "ui/chrome/wrapped_text.h"
 #include "ui/kit/checkbox.h"
-#include "ui/views/sweep/sweep_network.h"
-#include "ui/views/sweep/sweep_table.h"
+#include "ui/screens/sweep/sweep_network.h"
+#include "ui/screens/sweep/sweep_table.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "ui/kit/widgets.h"
-#include "ui/views/log_view/byzantine_marks.h"
+#include "ui/views/logs/byzantine_marks.h"
 
 namespace paxoscope::ui {
 namespace {

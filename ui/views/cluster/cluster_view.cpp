@@ -7,7 +7,6 @@
 #include "base/text.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/certificates/certificate_view.h"
 #include "ui/views/cluster/byzantine_tags.h"
 #include "ui/views/cluster/client_box.h"
 #include "ui/views/cluster/clients.h"
@@ -19,14 +18,15 @@
 #include "ui/views/cluster/nodes.h"
 #include "ui/views/cluster/progress_marks.h"
 #include "ui/views/cluster/quorum_status.h"
+#include "ui/views/cluster/regions/region_plan.h"
+#include "ui/views/cluster/regions/region_view.h"
 #include "ui/views/cluster/server_labels.h"
 #include "ui/views/cluster/stage_zoom.h"
 #include "ui/views/cluster/status_label.h"
-#include "ui/views/log_view/byzantine_marks.h"
-#include "ui/views/log_view/request_colours.h"
+#include "ui/views/logs/byzantine_marks.h"
+#include "ui/views/logs/certificates/certificate_view.h"
+#include "ui/views/logs/request_colours.h"
 #include "ui/views/recording/tested_frame.h"
-#include "ui/views/regions/region_plan.h"
-#include "ui/views/regions/region_view.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "ui/kit/view.h"
 #include "ui/views/cluster/cluster_style.h"
-#include "ui/views/legend/legend.h"
+#include "ui/views/logs/legend/legend.h"
 
 namespace paxoscope::ui {
 

@@ -8,10 +8,10 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/message_label.h"
 #include "ui/views/cluster/messages.h"
-#include "ui/views/log_view/byzantine_marks.h"
-#include "ui/views/log_view/proposals.h"
+#include "ui/views/logs/byzantine_marks.h"
+#include "ui/views/logs/proposals.h"
 #include "ui/views/recording/tested_frame.h"
-#include "ui/views/spacetime/in_sight.h"
+#include "ui/views/timeline/spacetime/in_sight.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -4,8 +4,8 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_view/byzantine_marks.h"
-#include "ui/views/regions/region_view.h"
+#include "ui/views/logs/byzantine_marks.h"
+#include "ui/views/cluster/regions/region_view.h"
 #include "ui/views/cluster/gestures.h"
 #include "view/lookup.h"
 

@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "scenarios/engine/run/analysis/log_ballots.h"
 #include "ui/kit/draw.h"
-#include "ui/views/log_view/byzantine_marks.h"
+#include "ui/views/logs/byzantine_marks.h"
 #include "view/fields.h"
 
 namespace paxoscope::ui {

@@ -13,7 +13,7 @@
 #include "base/text.h"
 #include "ui/kit/draw.h"
 #include "ui/views/cluster/message_label.h"
-#include "ui/views/log_view/byzantine_marks.h"
+#include "ui/views/logs/byzantine_marks.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "ui/kit/widgets.h"
-#include "ui/views/progress/progress_watch.h"
-#include "ui/views/progress/verdict_chip.h"
+#include "ui/views/common/progress_watch.h"
+#include "ui/views/common/verdict_chip.h"
 
 namespace paxoscope::ui {
 namespace {

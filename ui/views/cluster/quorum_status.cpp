@@ -3,7 +3,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "kinds/kinds.h"
-#include "ui/views/progress/progress_watch.h"
+#include "ui/views/common/progress_watch.h"
 
 namespace paxoscope::ui {
 

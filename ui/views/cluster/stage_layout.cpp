@@ -2,7 +2,7 @@
 
 #include "base/address.h"
 #include "ui/views/cluster/ring_layout.h"
-#include "ui/views/regions/region_plan.h"
+#include "ui/views/cluster/regions/region_plan.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "ui/views/cluster/cluster_style.h"
 #include "ui/views/cluster/stage_layout.h"
-#include "ui/views/log_view/request_colours.h"
+#include "ui/views/logs/request_colours.h"
 
 namespace paxoscope::ui {
 

@@ -9,10 +9,10 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/history/history_view.h"
 #include "ui/views/history/sequential_check.h"
-#include "ui/views/legend/legend.h"
-#include "ui/views/log_view/proposals.h"
-#include "ui/views/spacetime/label_placer.h"
-#include "ui/views/spacetime/lane_order.h"
+#include "ui/views/logs/legend/legend.h"
+#include "ui/views/logs/proposals.h"
+#include "ui/views/timeline/spacetime/label_placer.h"
+#include "ui/views/timeline/spacetime/lane_order.h"
 #include "ui/views/timeline/time_axis.h"
 
 namespace paxoscope::ui {

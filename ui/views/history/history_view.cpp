@@ -8,7 +8,7 @@
 #include "scenarios/teaching/exam/exam.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/history/sequential_check.h"
-#include "ui/views/log_view/proposals.h"
+#include "ui/views/logs/proposals.h"
 #include "ui/views/menus/menus.h"
 
 namespace paxoscope::ui {

@@ -11,8 +11,8 @@
 #include "ui/views/menus/network_card.h"
 #include "ui/views/menus/menu_choices.h"
 #include "ui/views/menus/region_latency_card.h"
-#include "ui/views/pending/task_view.h"
-#include "ui/views/regions/region_view.h"
+#include "ui/views/common/task_view.h"
+#include "ui/views/cluster/regions/region_view.h"
 
 namespace paxoscope::ui {
 namespace {

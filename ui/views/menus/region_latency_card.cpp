@@ -6,9 +6,9 @@
 #include "scenarios/engine/file/setup_edit.h"
 #include "scenarios/engine/file/setup_reader.h"
 #include "ui/kit/values.h"
+#include "ui/views/cluster/regions/region_view.h"
+#include "ui/views/common/fields.h"
 #include "ui/views/menus/menus.h"
-#include "ui/views/regions/region_view.h"
-#include "ui/views/setup/fields.h"
 
 namespace paxoscope::ui {
 

@@ -11,7 +11,7 @@
 #include "scenarios/engine/run/run.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/algorithm/debug_state.h"
+#include "ui/views/common/debug_state.h"
 #include "ui/views/menus/cluster_sizes.h"
 #include "ui/views/menus/menus.h"
 #include "ui/views/menus/speeds.h"

@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "ui/kit/transition.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_view/log_view.h"
+#include "ui/views/logs/log_view.h"
 #include "ui/views/subjects/picture_line.h"
 
 namespace paxoscope::ui {

@@ -8,7 +8,7 @@
 #include "scenarios/analysis/subjects/shadow_picture.h"
 #include "ui/kit/transition.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_view/log_cells.h"
+#include "ui/views/logs/log_cells.h"
 #include "ui/views/subjects/picture_line.h"
 #include "view/named_text.h"
 

@@ -8,9 +8,9 @@
 #include "scenarios/engine/run/run.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/checkbox.h"
-#include "ui/views/clocks/clock_diagram.h"
-#include "ui/views/clocks/clock_example.h"
-#include "ui/views/clocks/concurrency_card.h"
+#include "ui/views/timeline/clocks/clock_diagram.h"
+#include "ui/views/timeline/clocks/clock_example.h"
+#include "ui/views/timeline/clocks/concurrency_card.h"
 #include "ui/views/timeline/mode_switch.h"
 #include "ui/views/timeline/timeline.h"
 

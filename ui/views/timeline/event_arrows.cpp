@@ -9,8 +9,8 @@
 #include "scenarios/engine/recording/reported_messages.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/recording/tested_frame.h"
-#include "ui/views/spacetime/label_placer.h"
-#include "ui/views/spacetime/message_arrows.h"
+#include "ui/views/timeline/spacetime/label_placer.h"
+#include "ui/views/timeline/spacetime/message_arrows.h"
 #include "view/message_text.h"
 
 namespace paxoscope::ui {

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "ui/views/spacetime/painter.h"
-#include "ui/views/spacetime/run_scene.h"
+#include "ui/views/timeline/spacetime/painter.h"
+#include "ui/views/timeline/spacetime/run_scene.h"
 
 namespace paxoscope::ui {
 

@@ -10,11 +10,11 @@
 #include "ui/kit/magnified.h"
 #include "ui/views/recording/prints_panel.h"
 #include "ui/views/recording/tested_frame.h"
-#include "ui/views/spacetime/lane_order.h"
 #include "ui/views/timeline/clock_timeline.h"
 #include "ui/views/timeline/event_timeline.h"
 #include "ui/views/timeline/mode_switch.h"
 #include "ui/views/timeline/phase_diagram.h"
+#include "ui/views/timeline/spacetime/lane_order.h"
 #include "ui/views/timeline/timeline.h"
 
 namespace paxoscope::ui {

@@ -9,9 +9,9 @@
 #include "kinds/kinds.h"
 #include "scenarios/engine/run/run.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/progress/progress_watch.h"
+#include "ui/views/common/progress_watch.h"
 #include "ui/views/recording/tested_frame.h"
-#include "ui/views/spacetime/label_placer.h"
+#include "ui/views/timeline/spacetime/label_placer.h"
 #include "ui/views/timeline/timeline.h"
 #include "view/named_text.h"
 

@@ -10,10 +10,10 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "ui/kit/bar_button.h"
-#include "ui/views/certificates/certificate_view.h"
-#include "ui/views/spacetime/lane_plane.h"
-#include "ui/views/spacetime/message_arrows.h"
+#include "ui/views/logs/certificates/certificate_view.h"
 #include "ui/views/timeline/phase_plan.h"
+#include "ui/views/timeline/spacetime/lane_plane.h"
+#include "ui/views/timeline/spacetime/message_arrows.h"
 #include "ui/views/timeline/timeline.h"
 #include "view/lookup.h"
 

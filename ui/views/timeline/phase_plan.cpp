@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <span>
 
-#include "ui/views/spacetime/event_columns.h"
-#include "ui/views/spacetime/lane_order.h"
+#include "ui/views/timeline/spacetime/event_columns.h"
+#include "ui/views/timeline/spacetime/lane_order.h"
 
 namespace paxoscope::ui {
 namespace {

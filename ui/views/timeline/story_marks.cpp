@@ -10,7 +10,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/recording/verbatim_text.h"
-#include "ui/views/spacetime/label_placer.h"
+#include "ui/views/timeline/spacetime/label_placer.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "base/address.h"
 #include "base/text.h"
-#include "ui/views/spacetime/painter.h"
+#include "ui/views/timeline/spacetime/painter.h"
 
 namespace paxoscope::ui {
 namespace {

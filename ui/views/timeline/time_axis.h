@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "ui/kit/view.h"
-#include "ui/views/spacetime/run_scene.h"
+#include "ui/views/timeline/spacetime/run_scene.h"
 #include "ui/views/timeline/quiet.h"
 #include "ui/views/timeline/timeline.h"
 

@@ -5,8 +5,8 @@
 
 #include "base/text.h"
 #include "ui/kit/draw.h"
-#include "ui/views/log_view/proposals.h"
-#include "ui/views/spacetime/painter.h"
+#include "ui/views/logs/proposals.h"
+#include "ui/views/timeline/spacetime/painter.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {

@@ -5,10 +5,10 @@
 
 #include "base/text.h"
 #include "ui/kit/widgets.h"
-#include "ui/views/log_view/proposals.h"
-#include "ui/views/spacetime/in_sight.h"
-#include "ui/views/spacetime/label_placer.h"
-#include "ui/views/spacetime/message_arrows.h"
+#include "ui/views/logs/proposals.h"
+#include "ui/views/timeline/spacetime/in_sight.h"
+#include "ui/views/timeline/spacetime/label_placer.h"
+#include "ui/views/timeline/spacetime/message_arrows.h"
 
 namespace paxoscope::ui {
 namespace {

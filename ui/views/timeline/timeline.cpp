@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "ui/kit/widgets.h"
-#include "ui/views/spacetime/message_arrows.h"
+#include "ui/views/timeline/spacetime/message_arrows.h"
 #include "ui/views/timeline/story_marks.h"
 #include "ui/views/timeline/time_extras.h"
 #include "ui/views/timeline/time_messages.h"

@@ -11,7 +11,7 @@
 #include "ui/screens/common/revision.h"
 #include "ui/screens/lesson/host/figure_menu.h"
 #include "ui/screens/lesson/what_if_screen.h"
-#include "ui/views/print/sheet.h"
+#include "ui/views/figures/sheet.h"
 
 namespace paxoscope::ui {
 
