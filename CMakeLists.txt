@@ -28,6 +28,7 @@ include(Optimization)
 include(Units)
 include(DownloadSize)
 include(IncludeTree)  # the include roots, and the headers that other projects get
+include(Groups)  # which roots each group sees
 include(Packages)  # header-only libraries as targets
 
 if(NOT PROJECT_IS_TOP_LEVEL)
@@ -48,6 +49,7 @@ if(NOT EMSCRIPTEN)
   add_subdirectory(core/tester)  # It needs Python, which the library does not.
 endif()
 add_subdirectory(scenarios)
+add_subdirectory(core/lab)
 add_subdirectory(ui)
 if(EMSCRIPTEN)
   add_subdirectory(web)

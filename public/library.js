@@ -10,7 +10,7 @@ export const kEmbeddedScenarios = ['what-is-consensus', 'raft-one-entry', 'lab']
 /** Exams, practice and assignments have links like scenarios, but no text to fetch. */
 const kGenerated = /^(exam-|practice-|task\d+\.)/;
 
-/** As kDataFileNames in scenarios/teaching/reference/data_files.h. */
+/** As kDataFileNames in core/teaching/reference/data_files.h. */
 const kReferenceFiles = ['glossary.txt', 'sheets.txt', 'search-topics.txt'];
 
 /** The downloads that prefetchFor() has started and the library has not yet taken, by file. */

@@ -1,5 +1,5 @@
 // Stores My work in IndexedDB, and tells the site's other tabs about each change. The app decides what to write
-// (scenarios/teaching/work/work_library.h). Unlike localStorage, IndexedDB reports a failed write and survives a killed browser.
+// (core/teaching/work/work_library.h). Unlike localStorage, IndexedDB reports a failed write and survives a killed browser.
 import {attempt, succeeds} from './attempt.js';
 import {say} from './cards.js';
 

@@ -1,5 +1,4 @@
-# The scenarios: their files as byte arrays, and what loads and plays them.
-paxoscope_thin_archives()
+# Turns the data into the C++ tables that core/lab compiles, and into the files that the page fetches.
 
 # First the lessons, in the order in which they are taught; then what a newcomer to the lab should meet; then whatever else is there.
 set(first_scenarios what-is-consensus replicated-state-machines majorities-and-quorums safety-liveness-flp cap-theorem
@@ -67,54 +66,6 @@ add_custom_command(
   COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_reference.py ${generated}/reference_files.cpp ${reference_files}
   DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_reference.py ${reference_files}
   COMMENT "Embedding the reference" VERBATIM)
-add_custom_command(
-  OUTPUT ${generated}/unicode_tables.h
-  COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cmake/write_unicode_tables.py ${generated}/unicode_tables.h
-  DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/write_unicode_tables.py
-  COMMENT "Writing the Unicode tables" VERBATIM)
-add_custom_target(scenario-sources DEPENDS ${generated}/unicode_tables.h ${generated}/builtin.h ${generated}/counterexamples.json ${generated}/reference_files.cpp)
 
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS engine/*.cpp analysis/*.cpp teaching/*.cpp)
-list(FILTER sources EXCLUDE REGEX "/scenarios/engine/(history|link)/")  # These two are libraries of their own.
-if(EMSCRIPTEN)  # Only the native programs use these.
-  list(FILTER sources EXCLUDE REGEX "/(atlas/atlas|debug/reload|debug/source_lines|export/etcd_[a-z]+|work/work_directory)\\.cpp$")
-endif()
-list(APPEND sources ${CMAKE_CURRENT_SOURCE_DIR}/engine/link/url_text.cpp)  # The page needs base64url for assignments, but not the rest of link/.
-if(PAXOSCOPE_PUBLISHING)  # These record or measure every event of a run, so the page does not compile them for size alone.
-  paxoscope_join(sources scenarios_each_event analysis/measure engine/run/run_state.cpp engine/run/timeline_builder.cpp OPTIMIZE -O2)
-endif()
-if(NOT EMSCRIPTEN)  # These are outside the simulator's inner loop, so their time to compile matters more than their speed.
-  paxoscope_join(sources scenarios_teaching teaching engine/export OPTIMIZE -O1)
-endif()
-paxoscope_join(sources scenarios)
-paxoscope_library(paxoscope_scenarios ${sources} ${generated}/known_counterexamples.cpp ${generated}/reference_files.cpp ${generated}/builtin.cpp ${generated}/builtin.h)
-add_dependencies(paxoscope_scenarios scenario-sources)
-paxoscope_without_exceptions(paxoscope_scenarios)
-paxoscope_precompile(paxoscope_scenarios scenarios/engine/run/simulation.h)
-target_link_libraries(paxoscope_scenarios PUBLIC paxoscope_core header_json)
-
-# The picture of a recorded client history. Built only for the programs that link it.
-file(GLOB history_sources CONFIGURE_DEPENDS engine/history/*.cpp)
-paxoscope_join(history_sources scenarios_history)
-paxoscope_library(paxoscope_histories ${history_sources})
-set_target_properties(paxoscope_histories PROPERTIES EXCLUDE_FROM_ALL ON)
-target_include_directories(paxoscope_histories PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(paxoscope_histories PUBLIC paxoscope_scenarios paxoscope_history_readers)
-
-if(EMSCRIPTEN)
-  paxoscope_small(paxoscope_scenarios paxoscope_histories)  # not natively, where `paxoscope bench` would lose a tenth
-  return()
-endif()
-find_package(Threads REQUIRED)
-target_link_libraries(paxoscope_scenarios PUBLIC Threads::Threads)
-
-# Permalinks, which the page reads and writes in JavaScript.
-find_package(ZLIB QUIET)
-if(NOT ZLIB_FOUND)
-  message(FATAL_ERROR "zlib was not found. Install zlib1g-dev (apt) or zlib (conda-forge).")
-endif()
-file(GLOB link_sources CONFIGURE_DEPENDS engine/link/*.cpp)
-list(FILTER link_sources EXCLUDE REGEX "/url_text\\.cpp$")
-paxoscope_join(link_sources scenarios_link)
-paxoscope_library(paxoscope_link ${link_sources})
-target_link_libraries(paxoscope_link PUBLIC paxoscope_scenarios PRIVATE ZLIB::ZLIB)
+add_custom_target(scenario-sources DEPENDS ${generated}/builtin.h ${generated}/counterexamples.json ${generated}/reference_files.cpp)
+set(PAXOSCOPE_SCENARIO_SOURCES ${generated}/known_counterexamples.cpp ${generated}/reference_files.cpp ${generated}/builtin.cpp PARENT_SCOPE)

@@ -4,6 +4,8 @@ find_path(RAPIDCHECK_DIR rapidcheck.h)
 find_library(RAPIDCHECK_LIBRARY rapidcheck)
 set(needs_doctest "it needs doctest (apt: doctest-dev; conda-forge: doctest)")
 
+include_directories(${PAXOSCOPE_INCLUDE_ROOTS})
+
 # An assertion is one call; an exception within it ends the test case, which has then failed.
 add_compile_definitions(DOCTEST_CONFIG_SUPER_FAST_ASSERTS)
 
@@ -94,7 +96,7 @@ if(TARGET test-scenarios)  # it also tries the command as a person would
   add_dependencies(test-scenarios paxoscope)
   target_link_libraries(test-scenarios PRIVATE ZLIB::ZLIB)  # it makes what unpacks to too much
 endif()
-paxoscope_tests(testing paxoscope_testing paxoscope_scenarios)
+paxoscope_tests(testing paxoscope_testing paxoscope_lab)
 paxoscope_tests(textbook paxoscope_link)
 file(GLOB fixture_sources CONFIGURE_DEPENDS ui/fixture/*.cpp)
 paxoscope_library(paxoscope_fixture ${fixture_sources})
@@ -104,7 +106,7 @@ if(TARGET test-ui)
   foreach(part editor other_program cluster_follower file_tail live_url trace_follower)  # These need no window.
     target_sources(test-ui PRIVATE ../ui/desktop/${part}.cpp)
   endforeach()
-  target_sources(test-ui PRIVATE ../core/node/address.cpp)
+  target_sources(test-ui PRIVATE ../core/server/node/address.cpp)
 endif()
 if(TARGET paxoscope_native)
   paxoscope_tests(native paxoscope_native)
@@ -172,7 +174,7 @@ endif()
 find_package(benchmark QUIET)
 if(bench_sources AND benchmark_FOUND AND NOT PAXOSCOPE_FUZZ)
   paxoscope_executable(paxoscope-bench ${bench_sources})
-  target_link_libraries(paxoscope-bench PRIVATE paxoscope_scenarios benchmark::benchmark)
+  target_link_libraries(paxoscope-bench PRIVATE paxoscope_lab benchmark::benchmark)
 elseif(NOT benchmark_FOUND)
   paxoscope_leave_out("it needs Google Benchmark (apt: libbenchmark-dev; conda-forge: benchmark)" paxoscope-bench)
 endif()
@@ -202,10 +204,10 @@ foreach(source ${fuzz_sources})
   elseif(TARGET paxoscope_node AND name MATCHES "^(servers|resp)$")
     target_link_libraries(${target} PRIVATE paxoscope_node)
   elseif(name STREQUAL "servers")  # the libFuzzer build has no server library
-    target_sources(${target} PRIVATE ${PROJECT_SOURCE_DIR}/core/node/files/records.cpp)
+    target_sources(${target} PRIVATE ${PROJECT_SOURCE_DIR}/core/server/node/files/records.cpp)
   elseif(name STREQUAL "resp")  # what real servers do with a client's bytes, without their sockets
     set(parts resp commands key_values command_entry glob inline_command transaction)
-    list(TRANSFORM parts REPLACE ".+" "${PROJECT_SOURCE_DIR}/core/node/store/\\0.cpp")
+    list(TRANSFORM parts REPLACE ".+" "${PROJECT_SOURCE_DIR}/core/server/node/store/\\0.cpp")
     paxoscope_join(parts fuzz_resp)
     target_sources(${target} PRIVATE ${parts})
   endif()
@@ -213,7 +215,7 @@ endforeach()
 
 # Plays a journal for comparisons between platforms.
 paxoscope_executable(replay replay/main.cpp)
-target_link_libraries(replay PRIVATE paxoscope_scenarios)
+target_link_libraries(replay PRIVATE paxoscope_lab)
 paxoscope_test_options(replay)
 
 # Makes the mistakes that the sanitizers must report.
@@ -222,4 +224,4 @@ target_link_libraries(sanitizer-canary PRIVATE Threads::Threads)
 
 # What clang-tidy needs from a build.
 add_custom_target(generated-headers)
-add_dependencies(generated-headers scenario-sources font-sources)
+add_dependencies(generated-headers scenario-sources unicode-tables font-sources)

@@ -5,7 +5,7 @@ Two such definitions break the one-definition rule. The linker keeps one of them
 fails only in some builds. The scan relies on the project's layout: declarations at namespace scope start in column 0,
 and every namespace ends with a "}  // namespace" comment.
 
-Usage: tests/unique_names.py [DIRECTORY...]   (default: core scenarios ui web)
+Usage: tests/unique_names.py [DIRECTORY...]   (default: core ui web)
 """
 
 import re
@@ -51,7 +51,7 @@ def definitions(path: Path) -> Iterator[str]:
 def main() -> int:
     root = Path(__file__).resolve().parent.parent
     files_of: dict[str, set[str]] = defaultdict(set)
-    for directory in sys.argv[1:] or ["core", "scenarios", "ui", "web"]:
+    for directory in sys.argv[1:] or ["core", "ui", "web"]:
         for path in (root / directory).rglob("*"):
             if path.suffix in (".h", ".cpp"):
                 for name in definitions(path):

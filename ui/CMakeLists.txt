@@ -16,16 +16,17 @@ if(EMSCRIPTEN)  # The page knows nothing of its C++ source.
   list(FILTER sources EXCLUDE REGEX "/ui/views/tools/source/")
 endif()
 # The table of panels stays apart: a program can bring another one.
-list(FILTER sources EXCLUDE REGEX "/panels/panels\\.cpp$")
+list(FILTER sources EXCLUDE REGEX "/tools/panels\\.cpp$")
 if(PAXOSCOPE_PUBLISHING)  # In one unit with its many callers, the kit would be inlined, which enlarges the module.
   paxoscope_join(sources ui_kit kit)
 endif()
 paxoscope_join(sources ui)
-paxoscope_library(paxoscope_ui ${sources} views/panels/panels.cpp ${PAXOSCOPE_FONT_SOURCES})
-target_link_libraries(paxoscope_ui PUBLIC paxoscope_scenarios paxoscope_histories imgui)
+paxoscope_library(paxoscope_ui ${sources} views/tools/panels.cpp ${PAXOSCOPE_FONT_SOURCES})
+target_include_directories(paxoscope_ui PUBLIC ${PAXOSCOPE_ROOTS_OF_teaching})  # So the screen cannot include a protocol.
+target_link_libraries(paxoscope_ui PUBLIC paxoscope_lab paxoscope_histories imgui)
 add_dependencies(paxoscope_ui font-sources)
 paxoscope_small(paxoscope_ui imgui)
-paxoscope_precompile(paxoscope_ui scenarios/engine/run/simulation.h ui/kit/view.h ui/kit/widgets.h)
+paxoscope_precompile(paxoscope_ui engine/run/simulation.h ui/kit/view.h ui/kit/widgets.h)
 paxoscope_without_exceptions(paxoscope_ui imgui)
 
 # The book is written while the site is built, so the app does not contain its code.
@@ -65,7 +66,8 @@ if(glfw3_FOUND AND OPENGL_FOUND AND PNG_FOUND)
   paxoscope_join(desktop_sources ui_desktop_arguments arguments desktop/command_line.cpp)  # CLI11 is slow to compile.
   paxoscope_join(desktop_sources ui_desktop)
   # The addresses are compiled again here, because the libraries that have them need Boost.
-  paxoscope_library(paxoscope_window ${desktop_sources} desktop/live_request.cpp ${PROJECT_SOURCE_DIR}/core/node/address.cpp)
+  paxoscope_library(paxoscope_window ${desktop_sources} desktop/live_request.cpp ${PROJECT_SOURCE_DIR}/core/server/node/address.cpp)
+  target_include_directories(paxoscope_window PUBLIC ${PROJECT_SOURCE_DIR}/core/server)
   target_link_libraries(paxoscope_window PRIVATE header_cli11 header_json PNG::PNG)
   if(TARGET header_boost)  # Without it, the app opens no live cluster.
     target_link_libraries(paxoscope_window PRIVATE header_boost)

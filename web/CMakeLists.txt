@@ -1,5 +1,6 @@
 # The static site: two modules (`app` with the screen, `engine` without), the page, the loader and the typings. All of it
 # lies in the build folder, among the objects; `cmake --install` copies the published site alone.
+include_directories(${PAXOSCOPE_ROOTS_OF_teaching} ${PAXOSCOPE_ROOTS_OF_lab})
 set(web_link_options -sMODULARIZE -sEXPORT_ES6 -sENVIRONMENT=web,worker -sDYNAMIC_EXECUTION=0 -sFILESYSTEM=0
   -sALLOW_MEMORY_GROWTH -sEXPORTED_FUNCTIONS=_main,_malloc,_free -lembind
   -sINCOMING_MODULE_JS_API=instantiateWasm -sTEXTDECODER=2  # no glue for settings that nobody passes, or for browsers of 2016
@@ -47,7 +48,7 @@ if(EMSCRIPTEN_VERSION VERSION_LESS 4)
 endif()
 
 add_library(paxoscope_bindings OBJECT ${binding_sources})
-target_link_libraries(paxoscope_bindings PUBLIC paxoscope_scenarios)
+target_link_libraries(paxoscope_bindings PUBLIC paxoscope_lab)
 
 # Its own table of scenarios, without most texts, and its own fonts: the linker takes neither from the library once it has one.
 paxoscope_module(app ${app_sources} ${PAXOSCOPE_PAGE_BUILTIN_SOURCE} ${PAXOSCOPE_GENERATED_DIR}/ui/font_data_page.cpp)

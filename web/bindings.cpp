@@ -2,7 +2,7 @@
 #include <emscripten/bind.h>
 
 #include "scenarios/builtin.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "web/engine.h"
 #include "web/values.h"
 

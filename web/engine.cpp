@@ -1,18 +1,18 @@
 #include "web/engine.h"
-#include "scenarios/engine/debug/breakpoints.h"
-#include "scenarios/engine/run/pending.h"
+#include "engine/debug/breakpoints.h"
+#include "engine/run/pending.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include "base/hash.h"
 #include "base/text.h"
-#include "scenarios/engine/file/server_marks.h"
-#include "scenarios/engine/file/typed_command.h"
-#include "scenarios/engine/file/warnings.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/engine/run/journal_text.h"
-#include "scenarios/engine/run/run_inputs.h"
+#include "engine/file/server_marks.h"
+#include "engine/file/typed_command.h"
+#include "engine/file/warnings.h"
+#include "engine/file/writer.h"
+#include "engine/run/journal_text.h"
+#include "engine/run/run_inputs.h"
 #include "web/values.h"
 
 namespace paxoscope::web {

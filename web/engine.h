@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 
 namespace paxoscope::web {
 

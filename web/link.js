@@ -4,13 +4,13 @@
 
 /** Own scenarios may be this long (bytes), before and after inflating. */
 export const kMaxSourceBytes = 256 * 1024;
-/** The number in `#v1/`. Whatever changes a run raises it, here and in scenarios/engine/run/run_inputs.h. */
+/** The number in `#v1/`. Whatever changes a run raises it, here and in core/lab/engine/run/run_inputs.h. */
 export const kLinkVersion = 1;
 export const kLinkStart = `#v${kLinkVersion}/`;
 /** The editions of a built-in scenario, as a link's `e` names them. A scenario has two only if scenarios/released/ has a copy of it. */
 export const kReleasedEdition = 1;
 export const kCurrentEdition = 2;
-/** The values of a link's `view`, in the order of Subject. scenarios/engine/link/link.h has the same list. */
+/** The values of a link's `view`, in the order of Subject. core/lab/engine/link/link.h has the same list. */
 export const kViewNames = ['election', 'leader-change', 'logs', 'futures', 'reconfiguration'];
 const kOwn = '~';
 const kNewerLink = 'This link was made by a newer version of Paxoscope. To update, close any other Paxoscope tabs and reload the page.';

@@ -1,10 +1,10 @@
 // Engine::metrics: the results of an experiment as plain JavaScript values.
-#include "scenarios/analysis/metrics/metrics.h"
+#include "analysis/metrics/metrics.h"
 
 #include <cmath>
 
+#include "analysis/metrics/experiment.h"
 #include "base/text.h"
-#include "scenarios/analysis/metrics/experiment.h"
 #include "web/engine.h"
 #include "web/values.h"
 

@@ -1,5 +1,5 @@
 // Engine::progress: the verdict on progress as a plain JavaScript value.
-#include "scenarios/analysis/availability/progress_text.h"
+#include "analysis/availability/progress_text.h"
 #include "view/describe_text.h"
 #include "web/engine.h"
 #include "web/values.h"

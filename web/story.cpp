@@ -1,6 +1,6 @@
 // Engine::story: the run's story as plain JavaScript values.
-#include "scenarios/analysis/story/told_story.h"
-#include "scenarios/engine/link/link.h"
+#include "analysis/story/told_story.h"
+#include "engine/link/link.h"
 #include "web/engine.h"
 #include "web/values.h"
 

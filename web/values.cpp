@@ -3,7 +3,7 @@
 #include "base/address.h"
 #include "base/hash.h"
 #include "base/text.h"
-#include "scenarios/engine/run/event_text.h"
+#include "engine/run/event_text.h"
 #include "world/lie_text.h"
 
 namespace paxoscope::web {

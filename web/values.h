@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/engine/run/run_types.h"
+#include "engine/run/run_types.h"
 #include "view/line_recorder.h"
 
 namespace paxoscope::web {

@@ -21,18 +21,22 @@ endfunction()
 macro(paxoscope_join_core_for_download variable)
   # These label and describe things, carry out the user's actions or check on request. That is little of a run's time, so they get -Oz.
   paxoscope_join(${variable} core_text
-    notation trace view
-    base/toml_document.cpp base/toml_words.cpp base/words.cpp
-    check/acceptor_feasibility.cpp check/ballot_feasibility.cpp check/invariant_text.cpp check/log_feasibility.cpp check/slot_feasibility.cpp
-    history/causal_consistency.cpp history/run_consistency.cpp history/sequential_consistency.cpp history/sequential_search.cpp
-    kinds/atomic_commit.cpp kinds/single_value.cpp replica/configurations.cpp replica/protocol_words.cpp
-    world/action.cpp world/action_text.cpp world/connectivity.cpp world/describe.cpp world/describe_byzantine.cpp world/describe_clients.cpp
-    world/describe_lives.cpp world/describe_names.cpp world/initial_logs.cpp world/lie_text.cpp world/mix.cpp world/narration.cpp world/optimizations.cpp
-    world/state_changes.cpp world/step_facts.cpp world/toml_reader.cpp world/traitor_control.cpp world/world_actions.cpp world/world_config.cpp
+    simulator/trace foundations/view
+    foundations/base/toml_document.cpp foundations/base/toml_words.cpp foundations/base/words.cpp simulator/check/invariant_text.cpp
+    simulator/history/causal_consistency.cpp simulator/history/run_consistency.cpp
+    simulator/history/sequential_consistency.cpp simulator/history/sequential_search.cpp
+    foundations/kinds/atomic_commit.cpp foundations/kinds/single_value.cpp
+    foundations/replica/configurations.cpp foundations/replica/protocol_words.cpp
+    simulator/world/action.cpp simulator/world/action_text.cpp simulator/world/connectivity.cpp simulator/world/describe.cpp
+    simulator/world/describe_byzantine.cpp simulator/world/describe_clients.cpp simulator/world/describe_lives.cpp
+    simulator/world/describe_names.cpp simulator/world/initial_logs.cpp simulator/world/lie_text.cpp simulator/world/mix.cpp
+    simulator/world/narration.cpp simulator/world/optimizations.cpp simulator/world/state_changes.cpp simulator/world/step_facts.cpp
+    simulator/world/toml_reader.cpp simulator/world/traitor_control.cpp simulator/world/world_actions.cpp simulator/world/world_config.cpp
+    simulator/world/log_names.cpp
     OPTIMIZE ${PAXOSCOPE_FOR_SIZE})
-  paxoscope_join(${variable} core_explainers multipaxos/explain pbft/explain quorum_register/explain two_phase_commit/explain vr/explain
-                 OPTIMIZE ${PAXOSCOPE_FOR_SIZE})
-  paxoscope_join(${variable} core_pbft pbft OPTIMIZE -O2)  # With -Os, it would lose more than a tenth of its speed.
-  paxoscope_join(${variable} core_simulator base replica kinds check explore history world)
-  paxoscope_join(${variable} core_single_value two_phase_commit paxos)
+  paxoscope_join(${variable} core_explainers protocols/multipaxos/explain protocols/pbft/explain protocols/quorum_register/explain
+                 protocols/two_phase_commit/explain protocols/vr/explain OPTIMIZE ${PAXOSCOPE_FOR_SIZE})
+  paxoscope_join(${variable} core_pbft protocols/pbft OPTIMIZE -O2)  # With -Os, it would lose more than a tenth of its speed.
+  paxoscope_join(${variable} core_simulator foundations simulator)
+  paxoscope_join(${variable} core_single_value protocols/two_phase_commit protocols/paxos)
 endmacro()

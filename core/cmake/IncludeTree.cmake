@@ -10,6 +10,7 @@ function(paxoscope_read_list result name)
 endfunction()
 
 paxoscope_read_list(PAXOSCOPE_INCLUDE_ROOTS include-roots.txt)
+list(TRANSFORM PAXOSCOPE_INCLUDE_ROOTS REPLACE " .*" "")
 list(TRANSFORM PAXOSCOPE_INCLUDE_ROOTS PREPEND ${PROJECT_SOURCE_DIR}/)
 
 # Keeps the tree up to date whenever TARGET is built.

@@ -1,4 +1,5 @@
 # `paxoscope test`, without its flags and reports. Neither library is installed.
+include_directories(${PAXOSCOPE_ROOTS_OF_tester})
 
 # The deterministic part: what a run is, how it is played and shrunk, and its verdict.
 file(GLOB sources CONFIGURE_DEPENDS model/*.cpp play/*.cpp checks/*.cpp)

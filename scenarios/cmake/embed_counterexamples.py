@@ -38,7 +38,7 @@ def main(output: str, files: list[str]) -> None:
     page_data = json.dumps({"scripts": scripts, "scenarios": scenarios}, ensure_ascii=False)
     Path(output).with_name("counterexamples.json").write_text(page_data, encoding="utf-8")
     Path(output).write_text(
-        '#include "scenarios/engine/debug/known_counterexamples.h"\n\n'
+        '#include "engine/debug/known_counterexamples.h"\n\n'
         "namespace paxoscope {\n\n"
         "std::span<const CounterexampleScript> counterexample_scripts() {\n"
         f"  static constexpr CounterexampleScript kScripts[] = {{\n{script_rows}  }};\n"

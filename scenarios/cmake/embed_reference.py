@@ -9,7 +9,7 @@ def main(output: str, files: list[str]) -> None:
     texts = "".join(f'    R"reference({Path(file).read_text(encoding="utf-8")})reference",\n' for file in files)
     Path(output).parent.mkdir(parents=True, exist_ok=True)
     Path(output).write_text(
-        '#include "scenarios/teaching/reference/data_files.h"\n\n'
+        '#include "reference/data_files.h"\n\n'
         "std::string_view paxoscope::reference::embedded_data_file(DataFile file) {\n"
         f"  static constexpr std::string_view kTexts[] = {{\n{texts}  }};\n"
         "  return kTexts[static_cast<size_t>(file)];\n"

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/engine/file/scenario.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/file/scenario.h"
+#include "engine/run/run.h"
 #include "tests/scenarios/history/example_histories.h"
 #include "tests/ui/screen.h"
 #include "ui/app/app.h"

@@ -1,6 +1,6 @@
 // Opening and seeking in a recording of N events: three Raft servers that replicate one client write after
 // another.
-#include "scenarios/engine/recording/recording.h"
+#include "engine/recording/recording.h"
 
 #include <benchmark/benchmark.h>
 

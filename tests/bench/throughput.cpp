@@ -1,10 +1,10 @@
-// Google Benchmark over the loops of scenarios/analysis/measure/bench.h, beside what the machine does without consensus.
+// Google Benchmark over the loops of analysis/benchmarks/bench.h, beside what the machine does without consensus.
 #include <benchmark/benchmark.h>
 
 #include <cstdint>
 #include <vector>
 
-#include "scenarios/analysis/measure/bench.h"
+#include "analysis/benchmarks/bench.h"
 
 namespace {
 

@@ -1,15 +1,15 @@
 // Writing the trace of a run of N simulated seconds: five Raft servers and two clients. The rate in bytes
 // should hardly depend on N.
-#include "scenarios/engine/export/trace.h"
+#include "engine/export/trace.h"
 
 #include <benchmark/benchmark.h>
 
 #include <sstream>
 
 #include "base/text.h"
-#include "scenarios/engine/export/diagrams.h"
-#include "scenarios/engine/export/etcd_trace.h"
-#include "scenarios/engine/recording/live_trace.h"
+#include "engine/export/diagrams.h"
+#include "engine/export/etcd_trace.h"
+#include "engine/recording/live_trace.h"
 
 namespace {
 

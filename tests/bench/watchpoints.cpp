@@ -1,7 +1,7 @@
 // Searches through all 100,000 events of a busy run, for something that happens only near its start.
 #include <benchmark/benchmark.h>
 
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 
 namespace {
 

@@ -8,13 +8,13 @@
 #include <type_traits>
 #include <vector>
 
+#include "analysis/facts/observed_run.h"
 #include "base/text.h"
-#include "scenarios/analysis/facts/observed_run.h"
-#include "scenarios/engine/recording/recording.h"
-#include "scenarios/engine/run/journal_text.h"
-#include "scenarios/teaching/work/run_memo.h"
-#include "scenarios/teaching/work/saved_assignment.h"
-#include "scenarios/teaching/work/saved_run.h"
+#include "engine/recording/recording.h"
+#include "engine/run/journal_text.h"
+#include "work/run_memo.h"
+#include "work/saved_assignment.h"
+#include "work/saved_run.h"
 
 namespace paxoscope::compat {
 

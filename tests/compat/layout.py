@@ -8,7 +8,7 @@ readable but changes its meaning, so no round trip can notice it. Comparing the 
 import re
 from pathlib import Path
 
-# The directories of `core` whose structs real servers and the library store or send.
+# The directories in the groups of `core` whose structs real servers and the library store or send.
 DIRECTORIES = ("base", "multipaxos", "node", "omnipaxos", "quorum_register", "raft", "replica", "storage")
 # These structs have a `fields` function only so that the simulator can hash and show them.
 SIMULATED = re.compile("fields (Command|KeyValues.*|ShortText|Signature)")
@@ -55,7 +55,7 @@ def describe(source: Path):
     """Returns the layouts that are stored or sent, keyed by directory and name so that files can be split."""
     layouts = {}
     for directory in DIRECTORIES:
-        for path in sorted((source / "core" / directory).rglob("*")):
+        for path in sorted(source.glob(f"core/*/{directory}/**/*")):
             for name, parts in layouts_in(path.read_text()) if path.suffix in (".h", ".cpp") else ():
                 if name in NUMBERED or (name.startswith("fields") and not SIMULATED.fullmatch(name)):
                     layouts[f"{directory}: {name}"] = " ".join(parts)

@@ -8,21 +8,21 @@
 #include <fstream>
 #include <string>
 
+#include "analysis/story/prediction.h"
+#include "analysis/story/story_slides.h"
+#include "analysis/sweep/sweep_plan.h"
 #include "contents.h"
-#include "scenarios/analysis/story/prediction.h"
-#include "scenarios/analysis/story/story_slides.h"
-#include "scenarios/analysis/sweep/sweep_plan.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/engine/link/link.h"
-#include "scenarios/engine/run/comparable_scenario.h"
-#include "scenarios/engine/run/experiment_file.h"
-#include "scenarios/engine/run/run_inputs.h"
-#include "scenarios/teaching/lesson/story_lesson.h"
-#include "scenarios/teaching/work/work_directory.h"
-#include "scenarios/teaching/work/work_file.h"
+#include "engine/file/writer.h"
+#include "engine/link/link.h"
+#include "engine/run/comparable_scenario.h"
+#include "engine/run/experiment_file.h"
+#include "engine/run/run_inputs.h"
+#include "lesson/story_lesson.h"
 #include "tests/files.h"
 #include "tests/required.h"
 #include "ui/screens/lab/demonstrations.h"
+#include "work/work_directory.h"
+#include "work/work_file.h"
 
 namespace {
 

@@ -11,14 +11,14 @@
 #include <vector>
 
 #include "base/rng.h"
+#include "exam/result_code.h"
+#include "grading/submission.h"
 #include "node/io/peers.h"
 #include "node/storage_file/storage_file.h"
 #include "omnipaxos/omnipaxos.h"
 #include "protocols.h"
 #include "replica/codec.h"
 #include "replica/register_request.h"
-#include "scenarios/teaching/exam/result_code.h"
-#include "scenarios/teaching/grading/submission.h"
 #include "ui/app/settings.h"
 
 namespace {

@@ -267,7 +267,8 @@ def run_against_release(source, program, argument):
     with tempfile.TemporaryDirectory() as scratch:
         build = source / "build/native"
         imgui = source.glob("build/fetched/imgui-*")
-        includes = [f"-I{source / path}" for path in (".", "core", *imgui)]
+        roots = re.findall(r"(?m)^core/\w+", (source / "core/cmake/include-roots.txt").read_text())
+        includes = [f"-I{source / path}" for path in (".", *roots, *imgui)]
         # The desktop app's library has its own copy of some of the server's functions.
         archives = [path for path in build.rglob("lib*.a") if path.name != "libpaxoscope_window.a"]
         libraries = ["-Wl,--start-group", *archives, "-Wl,--end-group", "-lssl", "-lcrypto", "-lz"]

@@ -2,7 +2,7 @@
 // back. Every key has a value of its own, so that a lost or misread one shows.
 #pragma once
 
-#include "tester/play/case_file.h"
+#include "play/case_file.h"
 
 namespace paxoscope::testing {
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "scenarios/teaching/solve/solution.h"
+#include "solve/solution.h"
 
 namespace paxoscope::solve {
 

@@ -9,7 +9,7 @@ def table_keys(source: Path):
     """Lists the keys that each table of a scenario, lesson or test case accepts, from its reader's source."""
     tables = re.compile(r'check_keys\(\s*[^,]+,\s*"([^"]+)",\s*\{([^}]*)\}')
     names = {}
-    for path in (*source.glob("scenarios/**/*.cpp"), *source.glob("core/tester/**/*.cpp")):
+    for path in (path for group in ("lab", "teaching", "tester") for path in source.glob(f"core/{group}/**/*.cpp")):
         for table, keys in tables.findall(path.read_text()):
             names.setdefault(f"keys {table}", set()).update(re.findall(r'"(\w+)"', keys))
     return names

@@ -36,7 +36,7 @@ def released_part(current, released):
 def erase_wal_after_checkpoint(path):
     """Zeroes all but a WAL file's first two records, as if the others had never reached the disk."""
     content, end = path.read_bytes(), 0
-    for _ in range(2):  # core/node/files/records.h describes the framing.
+    for _ in range(2):  # core/server/node/files/records.h describes the framing.
         payload_size = int.from_bytes(content[end + 16 : end + 20], "little")
         end += (24 + payload_size + 7) // 8 * 8
     path.write_bytes(content[:end].ljust(len(content), b"\0"))

@@ -20,8 +20,8 @@ void fields(A& a, Mark& m) { a(m.term, m.index); }
 class LayoutTest(unittest.TestCase):
     def describe(self, header):
         root = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        (root / "core/raft").mkdir(parents=True)
-        (root / "core/raft/marks.h").write_text(header)
+        (root / "core/protocols/raft").mkdir(parents=True)
+        (root / "core/protocols/raft/marks.h").write_text(header)
         return layout.describe(root)
 
     def test_stored_fields_keep_their_order(self):

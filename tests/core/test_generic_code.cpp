@@ -22,28 +22,29 @@ namespace {
 /// The beginnings of the paths of files whose job it is to name protocols.
 constexpr const char* kMayNameProtocols[] = {
     // The protocols, their tables, and programs that use a particular one.
-    "core/omnipaxos/", "core/raft/", "core/paxos/", "core/multipaxos/", "core/vr/", "core/quorum_register/",
-    "core/two_phase_commit/", "core/pbft/", "core/protocols.cpp", "core/server_protocols.cpp",
-    "core/examples/",
+    "core/protocols/omnipaxos/", "core/protocols/raft/", "core/protocols/paxos/",
+    "core/protocols/multipaxos/", "core/protocols/vr/", "core/protocols/quorum_register/",
+    "core/protocols/two_phase_commit/", "core/protocols/pbft/", "core/protocols/protocols.cpp",
+    "core/protocols/server_protocols.cpp", "core/examples/",
     // OmniPaxos's futures, which are described only for a protocol with a shadow log.
-    "core/world/describe_lives.cpp",
+    "core/simulator/world/describe_lives.cpp",
     // Teaching content about particular protocols.
-    "scenarios/engine/file/lesson_text.cpp", "scenarios/teaching/exam/",
-    "scenarios/analysis/measure/survival.cpp", "ui/screens/course/topic_cards.cpp",
-    "ui/chrome/search/search_panel.cpp", "scenarios/teaching/assignment/ready_made.cpp",
+    "core/lab/engine/file/lesson_text.cpp", "core/teaching/exam/",
+    "core/lab/analysis/benchmarks/survival.cpp", "ui/screens/course/topic_cards.cpp",
+    "ui/chrome/search/search_panel.cpp", "core/teaching/assignment/ready_made.cpp",
     "ui/views/timeline/clocks/clock_example.h", "ui/views/tools/setup/two_proposers_lab.h",
     "public/atlas-views.js", "ui/screens/lab/demonstrations.cpp",
     // Traces of other systems' implementations of Raft.
-    "core/trace/etcd_events.cpp", "core/trace/line_decoder.cpp",
-    "scenarios/engine/recording/safety_checks.cpp",
+    "core/simulator/trace/etcd_events.cpp", "core/simulator/trace/line_decoder.cpp",
+    "core/lab/engine/recording/safety_checks.cpp",
     // The tests of an outside Raft, which name our rules for its bugs and the lab's package.
     "core/tester/checks/", "core/tester/model/trace_export.cpp", "core/tester/go/",
     // A node's report of its Raft state, which has the key "term".
     "core/tester/maelstrom/state_line.cpp",
     // The name of a kind of question, in links and on the command line.
-    "scenarios/teaching/solve/solve.h",
+    "core/teaching/solve/solve.h",
     // Defaults.
-    "core/default_protocols.h", "ui/screens/home/demo.cpp"};
+    "core/foundations/default_protocols.h", "ui/screens/home/demo.cpp"};
 
 /// Returns the pieces of source text that single out a protocol.
 std::set<std::string> forbidden_texts() {
@@ -102,7 +103,7 @@ const char* exemption_of(const std::string& path) {
 /// Returns the traits in which a single protocol, with its variants, differs from all of the others.
 std::set<std::string> traits_of_one_protocol(const std::vector<const ProtocolInfo*>& all) {
   std::vector<std::string> names;
-  std::ifstream header(source_path("core/replica/protocol_info.h"));
+  std::ifstream header(source_path("core/foundations/replica/protocol_info.h"));
   for (std::string line; std::getline(header, line) && line != "};";)
     if (line.starts_with("  bool ")) names.push_back(line.substr(7, line.find(" =") - 7));
   REQUIRE(names.size() == sizeof(ProtocolTraits));

@@ -97,8 +97,8 @@ class Samples(DocsTest):
     def test_cpp_and_cmake_are_quoted_from_files_that_are_built(self):
         files = [*(ROOT / "core/examples").iterdir(), *(ROOT / "tests").rglob("*.cpp")]
         files.append(ROOT / "tests/packages/fetch_content/CMakeLists.txt")
-        files += (ROOT / "core/omnipaxos/sequence_paxos/follower.h", ROOT / "core/vr/view_change.cpp")
-        files += (file for file in (ROOT / "core/paxos").rglob("*") if file.suffix in (".h", ".cpp"))
+        files += (ROOT / "core/protocols" / f for f in ("omnipaxos/sequence_paxos/follower.h", "vr/view_change.cpp"))
+        files += (file for file in (ROOT / "core/protocols/paxos").rglob("*") if file.suffix in (".h", ".cpp"))
         sources = [without_indentation(file.read_text(encoding="utf-8")) for file in files]
         released = [without_indentation(text) for path, text in upgraded_files().items() if path.startswith("core/")]
         current_pages = {page.name for page in PAGES}

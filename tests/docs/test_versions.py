@@ -47,7 +47,7 @@ class Versions(unittest.TestCase):
         whole = [*ROOT.glob("core/**/*.h"), *ROOT.glob("scenarios/**/*.toml"), *ROOT.glob("public/*")]
         whole += [*ROOT.glob("web/*.js"), *ROOT.glob("web/*.d.ts"), *ROOT.glob("core/examples/*")]
         texts = {path: path.read_text(encoding="utf-8", errors="replace") for path in whole if path.is_file()}
-        for directory in ("core", "scenarios", "ui", "web"):
+        for directory in ("core", "ui", "web"):
             for path in (*ROOT.glob(f"{directory}/**/*.cpp"), *ROOT.glob(f"{directory}/**/*.h")):
                 texts.setdefault(path, " ".join(STRING_LITERAL.findall(path.read_text(encoding="utf-8"))))
         self.assertEqual([str(path) for path, text in texts.items() if RELEASE_COMMIT.search(text)], [])

@@ -1,6 +1,6 @@
 // libFuzzer target: any bytes as a class list.
 // Seeds: tests/fuzz/corpus/class_list. Run: fuzz-class_list -max_len=4096 tests/fuzz/corpus/class_list
-#include "scenarios/teaching/grading/class_list.h"
+#include "grading/class_list.h"
 
 #include <cstdint>
 #include <cstdlib>

@@ -7,8 +7,8 @@
 #include <cstdlib>
 #include <string_view>
 
-#include "scenarios/engine/link/deflate.h"
-#include "scenarios/engine/link/link.h"
+#include "engine/link/deflate.h"
+#include "engine/link/link.h"
 
 namespace {
 

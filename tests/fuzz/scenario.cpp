@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <string_view>
 
-#include "scenarios/teaching/lesson/play.h"
+#include "lesson/play.h"
 
 /// From its beginning to its end, with its task: lessons come in links, too.
 static void go_through(const paxoscope::Scenario& scenario) {

@@ -1,14 +1,14 @@
 // libFuzzer target: any bytes as an exam question. A first line such as "# logs vr" selects the kind and the
 // protocol; without one, the first byte does.
 // Seeds: tests/fuzz/corpus/solve. Run: fuzz-solve -max_len=4096 tests/fuzz/corpus/solve
-#include "scenarios/teaching/solve/solve.h"
+#include "solve/solve.h"
 
 #include <algorithm>
 #include <cstdlib>
 #include <string>
 
 #include "base/words.h"
-#include "scenarios/teaching/solve/solution_runs.h"
+#include "solve/solution_runs.h"
 
 namespace {
 

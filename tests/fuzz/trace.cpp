@@ -4,7 +4,7 @@
 #include <cstdlib>
 
 #include "base/plain_line.h"
-#include "scenarios/engine/recording/recording.h"
+#include "engine/recording/recording.h"
 
 namespace {
 

@@ -10,7 +10,7 @@ from mutant import (
     unless_mutant,
 )
 
-OMNIPAXOS = "core/omnipaxos/"
+OMNIPAXOS = "core/protocols/omnipaxos/"
 PAXOS = OMNIPAXOS + "sequence_paxos/"
 ELECTION = OMNIPAXOS + "election/"
 RECONFIGURATION = OMNIPAXOS + "reconfiguration/"
@@ -95,18 +95,20 @@ PROTOCOL_MUTANTS = {
     ),
     "applied-twice": mistake(
         "The store applies an operation without checking whether it has already done so.",
-        unless_mutant("core/replica/key_value.cpp", "return {state.answers[at].result, false};"),
+        unless_mutant("core/foundations/replica/key_value.cpp", "return {state.answers[at].result, false};"),
     ),
     "sessions-lost": mistake(
         "A restarted server has forgotten its sessions.",
         inserted_in_mutant(
-            "core/world/hosts.cpp", "if (!is_first) host.store.own().answers.clear();", before="++host.starts;"
+            "core/simulator/world/hosts.cpp",
+            "if (!is_first) host.store.own().answers.clear();",
+            before="++host.starts;",
         ),
     ),
     "own-reads": mistake(
         "A read is answered at once, from the state of the server that was asked.",
         inserted_in_mutant(
-            "core/world/world_clients.cpp",
+            "core/simulator/world/world_clients.cpp",
             "if (parse_operation(waiting.command.label()).kind == OperationKind::get) {\n"
             "KeyValues copy = *host.store;\n"
             "const ShortText result = apply_command(copy, 1, waiting.command).result;\n"
@@ -157,12 +159,12 @@ PROTOCOL_MUTANTS = {
     ),
     "given-up-is-failed": mistake(
         "A client reports that its operation failed, although an earlier attempt went unanswered.",
-        unless_mutant("core/world/clients.cpp", "late.certain = false;"),
+        unless_mutant("core/simulator/world/clients.cpp", "late.certain = false;"),
     ),
     "votes-after-start": mistake(
         "A restarted server votes at once, although its leader's lease relies on its silence.",
         Edit(
-            "core/raft/raft.h",
+            "core/protocols/raft/raft.h",
             "own_promises.inherit(config().election_ticks);",
             "own_promises.inherit(MUTANT ? 0 : config().election_ticks);",
         ),

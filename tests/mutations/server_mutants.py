@@ -2,8 +2,8 @@
 
 from mutant import Edit, Mutant, false_in_mutant, inserted_in_mutant, replaced_in_mutant, true_in_mutant, unless_mutant
 
-HOST = "core/node/host/"
-STORE = "core/node/store/"
+HOST = "core/server/node/host/"
+STORE = "core/server/node/store/"
 
 SERVER_MUTANTS = {
     "pipelined-order": Mutant(
@@ -98,16 +98,16 @@ SERVER_MUTANTS = {
         {"linearizability"},
         [
             Edit(
-                "core/raft/server/read_server.h",
+                "core/protocols/raft/server/read_server.h",
                 "server.rules.is_disabled(Switch::R12_promise)",
                 "MUTANT || server.rules.is_disabled(Switch::R12_promise)",
             ),
             Edit(
-                "core/raft/server/server_state.h",
+                "core/protocols/raft/server/server_state.h",
                 "return rules.has(Switch::R9_sticky) && promises.binds(now);",
                 "return !MUTANT && rules.has(Switch::R9_sticky) && promises.binds(now);",
             ),
-            unless_mutant("core/raft/raft.h", "own_promises.inherit(own_promises.stored_ticks());"),
+            unless_mutant("core/protocols/raft/raft.h", "own_promises.inherit(own_promises.stored_ticks());"),
         ],
     ),
     "lease-after-pause": Mutant(
@@ -128,7 +128,7 @@ SERVER_MUTANTS = {
         "Multi-Paxos repeats every undecided slot in each WAL record.",
         "multipaxos",
         {"progress"},
-        [true_in_mutant("core/multipaxos/slot_changes.h", "!same_entry")],
+        [true_in_mutant("core/protocols/multipaxos/slot_changes.h", "!same_entry")],
     ),
     "removal-guard": Mutant(
         "A membership change is made although no majority of the new voters is reachable.",
@@ -147,9 +147,9 @@ SERVER_MUTANTS = {
         "raft-both",
         {"backup"},
         [
-            false_in_mutant("core/node/files/state_files.cpp", "other.seed != name_.seed"),
+            false_in_mutant("core/server/node/files/state_files.cpp", "other.seed != name_.seed"),
             Edit(
-                "core/node/files/state_files.cpp",
+                "core/server/node/files/state_files.cpp",
                 "  // Callers ask for a snapshot that they have written or read",
                 "  if (MUTANT && !files.empty()) return files.back().name(kStateEnding);\n"
                 "  // Callers ask for a snapshot that they have written or read",
@@ -167,7 +167,7 @@ SERVER_MUTANTS = {
         "OmniPaxos servers keep promising ballots over one-way links, and outbid each other for ever.",
         "omnipaxos",
         {"progress"},
-        [false_in_mutant("core/omnipaxos/election/election_bridge.h", "election_.is_one_way(from)")],
+        [false_in_mutant("core/protocols/omnipaxos/election/election_bridge.h", "election_.is_one_way(from)")],
         max_seeds=20_000,
     ),
     "relayed-results": Mutant(
@@ -181,8 +181,10 @@ SERVER_MUTANTS = {
         "omnipaxos",
         {"progress"},
         [
-            false_in_mutant("core/omnipaxos/election/startup_grace.h", "leader == designated_"),
-            false_in_mutant("core/omnipaxos/reconfiguration/service.h", "message.configuration > configuration()"),
+            false_in_mutant("core/protocols/omnipaxos/election/startup_grace.h", "leader == designated_"),
+            false_in_mutant(
+                "core/protocols/omnipaxos/reconfiguration/service.h", "message.configuration > configuration()"
+            ),
         ],
     ),
     "failed-watch": Mutant(

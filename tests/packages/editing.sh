@@ -43,7 +43,7 @@ END
   gdb_printed "prints a set of servers" '= \{A, B, C\}'
   gdb_printed "prints a message" 'Accept from A to B'
   debug_event "$scratch/accept.toml" 56 -ex "python for _ in range(150): gdb.execute('step')"
-  gdb_printed "steps into the protocol" '^paxoscope::omnipaxos::.* at .*/core/omnipaxos/'
+  gdb_printed "steps into the protocol" '^paxoscope::omnipaxos::.* at .*/core/protocols/omnipaxos/'
   check "gdb steps over the reporting code" bash -c "! grep -E ' at .*/(observer|line_tracer|report_writers).h| at .*/explain/' '$scratch/gdb'"
   debug_event scenarios/broken/R2.uptodate.toml violation
   gdb_printed "stops in the handler of a saved failure" '^#0 .*raft::'

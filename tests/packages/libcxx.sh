@@ -43,15 +43,16 @@ compile_objects() {
 
 # compile_separate_programs SYSTEM ZIG_TARGET: these files are outside the project's build, or replace a part of it.
 compile_separate_programs() {
-  local headers=$scratch/headers-$1 file warnings status=0
+  local headers=$scratch/headers-$1 file warnings roots status=0
+  mapfile -t roots < <(grep -o '^core/[a-z]*' core/cmake/include-roots.txt)
   # The examples need the include tree, which a parent project gets as it configures.
   printf 'cmake_minimum_required(VERSION 3.25)\nproject(parent CXX)\nadd_subdirectory("%s" library)\n' "$PWD" >"$headers/CMakeLists.txt" &&
     cmake -G Ninja -S "$headers" -B "$headers/build" >/dev/null || return
   headers=$headers/build/library/public-include
-  for file in core/examples/*.cpp core/node/configuration/fallback/*.cpp tests/compat/*.cpp tests/tester/maelstrom/elections/cpp/*.cpp; do
+  for file in core/examples/*.cpp core/server/node/configuration/fallback/*.cpp tests/compat/*.cpp tests/tester/maelstrom/elections/cpp/*.cpp; do
     warnings=(-Wall -Wextra -Werror)
     [[ $file != tests/compat/* ]] || warnings=(-w)  # A recorder runs once for each release.
-    "$zig/bin/zig" c++ -target "$2" -std=c++20 -g0 -O0 "${warnings[@]}" -I. -Icore -Icore/tester/starters/cpp -I"$headers" \
+    "$zig/bin/zig" c++ -target "$2" -std=c++20 -g0 -O0 "${warnings[@]}" -I. "${roots[@]/#/-I}" -Icore/tester/starters/cpp -I"$headers" \
       -I"$scratch/build-$1/generated" -isystem "$libraries/include" -isystem build/fetched/imgui-1.90.1 \
       -c "$file" -o "$scratch/separate.o" || status=1
   done

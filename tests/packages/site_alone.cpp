@@ -1,5 +1,5 @@
 // Linking this program shows that the web server of `paxoscope open` needs neither OpenSSL nor the rest of
-// core/node.
+// core/server/node.
 #include "node/http/site_server.h"
 
 int main() {

@@ -161,7 +161,7 @@ class SubprojectTest(ProjectTest):
         for name in ("CMakeLists.txt", "package.json"):
             shutil.copy(SOURCE / name, self.directory / "library")
         self.write("library/core/cmake/public-headers.txt", "base/edited.h\nbase/types.h\n")
-        self.write("library/core/base/edited.h", "#pragma once\n")
+        self.write("library/core/foundations/base/edited.h", "#pragma once\n")
         self.write_includes("main.cpp", prefixed=["base/edited.h"])
         self.configure("""
             add_subdirectory(library)
@@ -170,13 +170,13 @@ class SubprojectTest(ProjectTest):
         build = ("ninja", "-C", "build", "CMakeFiles/user.dir/main.cpp.o")
         self.assertIn("Building", self.output(*build))
 
-        self.write("library/core/base/types.h", "// main.cpp does not include this header.\n")
+        self.write("library/core/foundations/base/types.h", "// main.cpp does not include this header.\n")
         self.assertNotIn("Building", self.output(*build))
-        self.write("library/core/base/edited.h", '#include "base/added.h"\n')
+        self.write("library/core/foundations/base/edited.h", '#include "base/added.h"\n')
         self.assertIn("base/added.h", self.output(*build, succeeds=False))
-        self.write("library/core/base/added.h", "#pragma once\n")
+        self.write("library/core/foundations/base/added.h", "#pragma once\n")
         self.output(*build)
-        (self.directory / "library/core/base/added.h").unlink()
+        (self.directory / "library/core/foundations/base/added.h").unlink()
         self.assertIn("base/added.h", self.output(*build, succeeds=False))
 
 

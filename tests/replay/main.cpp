@@ -8,8 +8,8 @@
 #include <iterator>
 
 #include "base/hash.h"
-#include "scenarios/engine/run/journal_text.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/journal_text.h"
+#include "engine/run/run.h"
 
 namespace {
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/text.h"
+#include "engine/file/scenario.h"
 #include "protocols.h"
-#include "scenarios/engine/file/scenario.h"
 
 namespace paxoscope {
 

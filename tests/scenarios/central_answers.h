@@ -7,8 +7,8 @@
 #include <set>
 #include <string>
 
-#include "scenarios/engine/run/analysis/log_ballots.h"
-#include "scenarios/teaching/exam/exam.h"
+#include "engine/run/properties/log_ballots.h"
+#include "exam/exam.h"
 
 namespace paxoscope::exam::central_answers {
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/exam/exam.h"
+#include "exam/exam.h"
 
 namespace paxoscope::exam::commit_answers {
 

@@ -10,7 +10,7 @@
 #include <memory>
 #include <string>
 
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "tests/effort.h"
 #include "tests/places.h"
 

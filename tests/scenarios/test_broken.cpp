@@ -12,9 +12,9 @@
 #include <vector>
 
 #include "protocols.h"
-#include "scenarios/engine/file/scenario.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/file/scenario.h"
+#include "engine/file/writer.h"
+#include "engine/run/run.h"
 #include "tests/effort.h"
 #include "tests/files.h"
 #include "tests/places.h"

@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "base/plain_line.h"
-#include "scenarios/engine/export/diagrams.h"
+#include "engine/export/diagrams.h"
 
 using namespace paxoscope;
 using namespace paxoscope::test;

@@ -8,8 +8,8 @@
 
 #include "base/text.h"
 #include "scenarios/builtin.h"
-#include "scenarios/teaching/exam/question_text.h"
-#include "scenarios/teaching/exam/result_code.h"
+#include "exam/question_text.h"
+#include "exam/result_code.h"
 #include "tests/effort.h"
 #include "tests/scenarios/central_answers.h"
 #include "tests/scenarios/clocks/second_answers.h"

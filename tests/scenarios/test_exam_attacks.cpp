@@ -6,7 +6,7 @@
 #include <functional>
 
 #include "base/text.h"
-#include "scenarios/teaching/exam/exam.h"
+#include "exam/exam.h"
 #include "tests/effort.h"
 
 namespace paxoscope::exam::attacks {

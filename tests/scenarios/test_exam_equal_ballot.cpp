@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/exam/result_code.h"
+#include "exam/result_code.h"
 
 namespace paxoscope::exam_equal_ballot_test {
 

@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/teaching/exam/exam.h"
-#include "scenarios/teaching/exam/marked_html.h"
-#include "scenarios/teaching/exam/new_views.h"
-#include "scenarios/teaching/exam/sheets.h"
+#include "exam/exam.h"
+#include "exam/marked_html.h"
+#include "exam/new_views.h"
+#include "exam/sheets.h"
 #include "tests/text.h"
 
 namespace paxoscope::exam {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/exam/result_code.h"
-#include "scenarios/teaching/exam/topic_exam.h"
+#include "exam/result_code.h"
+#include "exam/topic_exam.h"
 
 namespace paxoscope::exam::topics_test {
 

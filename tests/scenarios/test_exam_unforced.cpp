@@ -5,7 +5,7 @@
 #include <regex>
 
 #include "base/text.h"
-#include "scenarios/teaching/exam/exam.h"
+#include "exam/exam.h"
 #include "tests/effort.h"
 #include "world/world.h"
 

@@ -4,10 +4,10 @@
 #include <string>
 
 #include "base/text.h"
+#include "engine/file/writer.h"
+#include "lesson/picture_check.h"
+#include "lesson/play.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/teaching/lesson/picture_check.h"
-#include "scenarios/teaching/lesson/play.h"
 
 namespace paxoscope::lesson_emphasis_tests {
 namespace {

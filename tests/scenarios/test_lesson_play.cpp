@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/lesson/draft.h"
-#include "scenarios/teaching/lesson/play.h"
+#include "lesson/draft.h"
+#include "lesson/play.h"
 
 using namespace paxoscope;
 using namespace paxoscope::test;

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "base/text.h"
+#include "engine/file/writer.h"
+#include "lesson/play.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/teaching/lesson/play.h"
 
 namespace paxoscope::lesson_topics_tests {
 namespace {

@@ -8,9 +8,9 @@
 
 #include "base/text.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/teaching/lesson/check.h"
-#include "scenarios/teaching/lesson/picture_check.h"
+#include "engine/file/writer.h"
+#include "lesson/check.h"
+#include "lesson/picture_check.h"
 #include "tests/effort.h"
 
 using namespace paxoscope;

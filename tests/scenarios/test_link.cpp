@@ -11,10 +11,10 @@
 #include "base/hash.h"
 #include "calling.h"
 #include "fixture.h"
-#include "scenarios/engine/run/journal_text.h"
-#include "scenarios/engine/link/deflate.h"
-#include "scenarios/engine/link/link.h"
-#include "scenarios/engine/link/url_text.h"
+#include "engine/run/journal_text.h"
+#include "engine/link/deflate.h"
+#include "engine/link/link.h"
+#include "engine/link/url_text.h"
 
 using namespace paxoscope;
 using namespace paxoscope::test;

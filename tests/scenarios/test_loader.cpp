@@ -6,8 +6,8 @@
 #include <iterator>
 #include <string>
 
-#include "scenarios/engine/file/scenario.h"
-#include "scenarios/engine/file/writer.h"
+#include "engine/file/scenario.h"
+#include "engine/file/writer.h"
 #include "tests/files.h"
 #include "tests/places.h"
 

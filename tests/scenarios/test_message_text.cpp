@@ -10,8 +10,8 @@
 #include <string>
 
 #include "base/words.h"
-#include "scenarios/engine/recording/reported_messages.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/recording/reported_messages.h"
+#include "engine/run/run.h"
 #include "tests/files.h"
 #include "tests/places.h"
 #include "tests/scenarios/busy_scenario.h"

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/engine/run/played.h"
+#include "engine/file/writer.h"
+#include "engine/run/played.h"
 
 using namespace paxoscope;
 using namespace paxoscope::test;

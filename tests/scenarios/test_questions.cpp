@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "scenarios/engine/file/writer.h"
+#include "engine/file/writer.h"
 
 using namespace paxoscope;
 using namespace paxoscope::test;

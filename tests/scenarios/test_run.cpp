@@ -2,8 +2,8 @@
 #include "fixture.h"
 
 #include "base/text.h"
-#include "scenarios/engine/run/journal_text.h"
-#include "scenarios/engine/run/pending.h"
+#include "engine/run/journal_text.h"
+#include "engine/run/pending.h"
 
 #include <rapidcheck.h>
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/lesson/play.h"
+#include "lesson/play.h"
 
 using namespace paxoscope;
 using namespace paxoscope::test;

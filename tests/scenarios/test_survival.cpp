@@ -1,8 +1,8 @@
 // paxoscope table: who survives which failing links, as published and where not.
 #include <doctest/doctest.h>
 
-#include "scenarios/analysis/measure/survival.h"
-#include "scenarios/analysis/sweep/seed_run.h"
+#include "analysis/benchmarks/survival.h"
+#include "analysis/sweep/seed_run.h"
 
 using namespace paxoscope;
 

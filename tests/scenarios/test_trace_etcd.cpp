@@ -7,7 +7,7 @@
 #include <sstream>
 
 #include "protocols.h"
-#include "scenarios/engine/export/etcd_trace.h"
+#include "engine/export/etcd_trace.h"
 #include "world/optimizations.h"
 
 using namespace paxoscope;

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/teaching/lesson/play.h"
+#include "lesson/play.h"
 #include "tests/scenarios/fixture.h"
 
 namespace paxoscope::traitor_task_test {

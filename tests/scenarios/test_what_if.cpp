@@ -7,10 +7,10 @@
 
 #include "base/text.h"
 #include "fixture.h"
+#include "lesson/play.h"
+#include "lesson/what_if.h"
 #include "replica/protocol_kind.h"
 #include "scenarios/builtin.h"
-#include "scenarios/teaching/lesson/play.h"
-#include "scenarios/teaching/lesson/what_if.h"
 #include "tests/required.h"
 
 namespace paxoscope::test::what_if {

@@ -6,7 +6,7 @@
 #include "tests/scramble/scrambled_protocol.h"
 
 #define protocols usual_protocols
-#include "core/protocols.cpp"
+#include "core/protocols/protocols.cpp"
 #undef protocols
 
 namespace paxoscope {

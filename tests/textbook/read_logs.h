@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "notation/translator/log_reader.h"
 #include "view/observation.h"
 #include "world/initial_logs.h"
 

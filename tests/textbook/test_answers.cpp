@@ -1,5 +1,5 @@
 // The answers for particular states, the claims about them, and their proofs.
-#include "scenarios/engine/answers/trial.h"
+#include "engine/answers/trial.h"
 #include "tests/textbook/typed_state.h"
 
 namespace paxoscope::test::answers_test {

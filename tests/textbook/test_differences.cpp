@@ -8,12 +8,12 @@
 #include <vector>
 
 #include "base/text.h"
+#include "engine/debug/listings.h"
+#include "engine/export/xml_text.h"
+#include "engine/file/ignored_settings.h"
+#include "engine/file/warnings.h"
 #include "protocols.h"
-#include "scenarios/engine/debug/listings.h"
-#include "scenarios/engine/export/xml_text.h"
-#include "scenarios/engine/file/ignored_settings.h"
-#include "scenarios/engine/file/warnings.h"
-#include "scenarios/teaching/reference/page_html.h"
+#include "reference/page_html.h"
 #include "tests/scenarios/fixture.h"
 
 namespace paxoscope::reference::differences_test {

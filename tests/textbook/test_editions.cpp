@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/engine/link/link.h"
-#include "scenarios/engine/link/url_text.h"
-#include "scenarios/engine/run/verdicts.h"
+#include "engine/link/link.h"
+#include "engine/link/url_text.h"
+#include "engine/run/verdicts.h"
 #include "tests/required.h"
 #include "tests/scenarios/fixture.h"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/engine/run/verdicts.h"
+#include "engine/run/verdicts.h"
 #include "tests/scenarios/fixture.h"
 
 namespace paxoscope::test::exam_questions_test {

@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "base/text.h"
+#include "engine/debug/listings.h"
 #include "protocols.h"
 #include "replica/textbook.h"
-#include "scenarios/engine/debug/listings.h"
 #include "tests/scenarios/fixture.h"
 #include "tests/text.h"
 
@@ -75,15 +75,16 @@ std::set<std::string> defined_names(const PseudoCode& code) {
   return names;
 }
 
-/// Returns the source of core/, in which a hook's ID is a string literal.
+/// Returns the source of the protocols and the simulator, in which a hook's ID is a string literal.
 std::string core_source() {
   std::string text;
-  for (const auto& entry : std::filesystem::recursive_directory_iterator(source_path("core"))) {
-    if (entry.path().extension() != ".h" && entry.path().extension() != ".cpp") continue;
-    std::ifstream file(entry.path());
-    for (std::string line; std::getline(file, line);)
-      if (line.find('"') != std::string::npos) text += line;
-  }
+  for (const char* group : {"core/protocols", "core/simulator"})
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(source_path(group))) {
+      if (entry.path().extension() != ".h" && entry.path().extension() != ".cpp") continue;
+      std::ifstream file(entry.path());
+      for (std::string line; std::getline(file, line);)
+        if (line.find('"') != std::string::npos) text += line;
+    }
   return text;
 }
 

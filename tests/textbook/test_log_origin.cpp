@@ -4,9 +4,9 @@
 #include <bit>
 #include <vector>
 
-#include "check/log_feasibility.h"
+#include "engine/answers/origins.h"
+#include "feasibility/log_feasibility.h"
 #include "protocols.h"
-#include "scenarios/engine/answers/origins.h"
 #include "tests/textbook/typed_state.h"
 #include "world/initial_logs.h"
 

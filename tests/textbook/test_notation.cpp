@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "scenarios/engine/link/url_text.h"
-#include "scenarios/teaching/solve/question_link.h"
+#include "engine/link/url_text.h"
+#include "solve/question_link.h"
 #include "tests/files.h"
 #include "tests/textbook/typed_question.h"
 

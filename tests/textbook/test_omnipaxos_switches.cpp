@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "engine/debug/counterexample_script.h"
+#include "engine/run/run.h"
 #include "protocols.h"
-#include "scenarios/engine/debug/counterexample_script.h"
-#include "scenarios/engine/run/run.h"
 
 namespace paxoscope::omnipaxos_switches_test {
 

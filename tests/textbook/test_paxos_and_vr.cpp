@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "base/text.h"
+#include "engine/debug/counterexample.h"
 #include "protocols.h"
 #include "replica/initial_state.h"
-#include "scenarios/engine/debug/counterexample.h"
 #include "swarm/swarm.h"
 #include "tests/scenarios/fixture.h"
 

@@ -8,8 +8,8 @@
 #include "base/words.h"
 #include "notation/state_parser.h"
 #include "notation/tokens.h"
-#include "scenarios/teaching/solve/plain/clock_execution.h"
-#include "scenarios/teaching/solve/plain/typed_history.h"
+#include "solve/plain/clock_execution.h"
+#include "solve/plain/typed_history.h"
 #include "tests/effort.h"
 #include "tests/textbook/typed_question.h"
 

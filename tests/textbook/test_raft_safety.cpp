@@ -6,11 +6,11 @@
 #include <string>
 #include <string_view>
 
+#include "engine/debug/counterexample.h"
+#include "engine/debug/diagnosis.h"
+#include "engine/file/writer.h"
 #include "protocols.h"
 #include "replica/textbook.h"
-#include "scenarios/engine/debug/counterexample.h"
-#include "scenarios/engine/debug/diagnosis.h"
-#include "scenarios/engine/file/writer.h"
 #include "swarm/client_pacing.h"
 #include "swarm/shrink.h"
 #include "swarm/swarm.h"

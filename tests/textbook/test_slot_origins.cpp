@@ -2,11 +2,11 @@
 #include <bit>
 #include <set>
 
-#include "check/acceptor_feasibility.h"
-#include "check/slot_feasibility.h"
+#include "engine/answers/origins.h"
+#include "engine/file/writer.h"
+#include "feasibility/acceptor_feasibility.h"
+#include "feasibility/slot_feasibility.h"
 #include "protocols.h"
-#include "scenarios/engine/answers/origins.h"
-#include "scenarios/engine/file/writer.h"
 #include "tests/textbook/typed_state.h"
 #include "world/initial_logs.h"
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/teaching/solve/solve.h"
+#include "solve/solve.h"
 
 namespace paxoscope::test::solve_clocks_test {
 

@@ -9,7 +9,7 @@
 #include "base/rng.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "scenarios/teaching/solve/solve.h"
+#include "solve/solve.h"
 #include "tests/effort.h"
 
 namespace paxoscope::test::solve_clocks_search_test {

@@ -7,7 +7,7 @@
 
 #include "base/rng.h"
 #include "base/text.h"
-#include "scenarios/teaching/solve/solve.h"
+#include "solve/solve.h"
 #include "tests/effort.h"
 
 namespace paxoscope::test::solve_history_test {

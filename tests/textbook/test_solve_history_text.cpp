@@ -8,8 +8,8 @@
 #include "base/text.h"
 #include "base/words.h"
 #include "notation/tokens.h"
-#include "scenarios/teaching/solve/plain/typed_history.h"
-#include "scenarios/teaching/solve/solve.h"
+#include "solve/plain/typed_history.h"
+#include "solve/solve.h"
 #include "tests/effort.h"
 
 namespace paxoscope::test::solve_history_text_test {

@@ -2,8 +2,8 @@
 // comparing quorums is enough, so the oracles here only enumerate quorums.
 #include <set>
 
-#include "scenarios/teaching/solve/solution_runs.h"
-#include "scenarios/teaching/solve/solve.h"
+#include "solve/solution_runs.h"
+#include "solve/solve.h"
 #include "tests/textbook/typed_state.h"
 
 namespace paxoscope::test::solve_servers_test {

@@ -1,6 +1,6 @@
 // Servers that are typed as down, and the notations for acceptors.
+#include "engine/file/writer.h"
 #include "notation/translator/log_reader.h"
-#include "scenarios/engine/file/writer.h"
 #include "tests/textbook/typed_state.h"
 
 namespace paxoscope::test::typed_acceptors_test {

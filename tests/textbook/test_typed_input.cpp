@@ -1,8 +1,8 @@
 // The forms in which logs and acceptors can be typed, and the state that each gives.
-#include "check/log_feasibility.h"
+#include "engine/file/warnings.h"
+#include "engine/file/writer.h"
+#include "feasibility/log_feasibility.h"
 #include "protocols.h"
-#include "scenarios/engine/file/warnings.h"
-#include "scenarios/engine/file/writer.h"
 #include "tests/textbook/read_logs.h"
 #include "tests/textbook/typed_state.h"
 #include "world/initial_logs.h"

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "base/text.h"
-#include "scenarios/teaching/solve/solve.h"
+#include "solve/solve.h"
 
 namespace paxoscope::test::typed_question {
 

@@ -6,9 +6,9 @@
 
 #include "base/rng.h"
 #include "base/text.h"
-#include "scenarios/engine/answers/answer_sheet.h"
-#include "scenarios/engine/answers/running_servers.h"
-#include "scenarios/engine/run/proof_branch.h"
+#include "engine/answers/answer_sheet.h"
+#include "engine/answers/running_servers.h"
+#include "engine/run/proof_branch.h"
 #include "tests/scenarios/fixture.h"
 
 namespace paxoscope::test::typed_state {

@@ -8,7 +8,7 @@
 #include "tests/toy/single/single_replica.h"
 
 #define protocols usual_protocols
-#include "core/protocols.cpp"
+#include "core/protocols/protocols.cpp"
 #undef protocols
 
 namespace paxoscope {

@@ -1,11 +1,11 @@
 // Signatures imply nothing else: tests/toy/board signs its messages, but has five servers and no checkpoints.
 #include <doctest/doctest.h>
 
+#include "engine/debug/counterexample.h"
+#include "engine/file/setup_edit.h"
+#include "engine/file/warnings.h"
+#include "engine/recording/reported_messages.h"
 #include "protocols.h"
-#include "scenarios/engine/debug/counterexample.h"
-#include "scenarios/engine/file/setup_edit.h"
-#include "scenarios/engine/file/warnings.h"
-#include "scenarios/engine/recording/reported_messages.h"
 #include "swarm/swarm.h"
 #include "tests/ui/shown.h"
 #include "ui/views/menus/cluster_sizes.h"

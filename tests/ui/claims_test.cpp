@@ -12,13 +12,13 @@
 #include <vector>
 
 #include "base/text.h"
+#include "engine/answers/answers.h"
+#include "engine/debug/diagnosis.h"
+#include "engine/run/run.h"
+#include "engine/run/run_inputs.h"
 #include "kinds/kinds.h"
 #include "protocols.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/answers/answers.h"
-#include "scenarios/engine/debug/diagnosis.h"
-#include "scenarios/engine/run/run.h"
-#include "scenarios/engine/run/run_inputs.h"
 #include "tests/files.h"
 #include "tests/required.h"
 #include "ui/views/cluster/message_label.h"

@@ -7,7 +7,7 @@
 
 #include "base/rng.h"
 #include "base/text.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "tests/required.h"
 #include "tests/ui/layout/layout_check.h"
 #include "tests/ui/screen.h"

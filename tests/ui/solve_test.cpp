@@ -1,6 +1,6 @@
 // The Solve screen: typing, revealing, links, runs, and the layout of every example and of the largest
 // questions.
-#include "scenarios/teaching/solve/solve.h"
+#include "solve/solve.h"
 
 #include <doctest/doctest.h>
 
@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/teaching/solve/question_link.h"
+#include "solve/question_link.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/shown.h"
 #include "ui/screens/solve/examples.h"

@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include "base/overloaded.h"
-#include "scenarios/teaching/exam/question_text.h"
-#include "scenarios/teaching/solve/question_link.h"
+#include "exam/question_text.h"
+#include "solve/question_link.h"
 #include "ui/kit/field_window.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/sweep/sweep_slide.h"

@@ -11,7 +11,7 @@
 #include <string>
 #include <utility>
 
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "ui/app/authoring.h"
 #include "ui/app/display.h"
 #include "ui/app/frame_schedule.h"

@@ -4,12 +4,12 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/file/setup_edit.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/teaching/work/saved_run.h"
+#include "engine/file/setup_edit.h"
+#include "engine/file/writer.h"
 #include "ui/app/navigator.h"
 #include "ui/app/run_owner.h"
 #include "ui/app/work_keeper.h"
+#include "work/saved_run.h"
 
 namespace paxoscope::ui {
 namespace {

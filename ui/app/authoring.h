@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "base/result.h"
-#include "scenarios/teaching/lesson/draft.h"
+#include "lesson/draft.h"
 #include "ui/kit/command.h"
 
 namespace paxoscope::ui {

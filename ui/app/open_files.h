@@ -1,7 +1,7 @@
 // Shows files that the user has dropped, chosen or named on the command line.
 #pragma once
 
-#include "scenarios/engine/recording/recording.h"
+#include "engine/recording/recording.h"
 
 namespace paxoscope::ui {
 

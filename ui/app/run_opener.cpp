@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "base/text.h"
+#include "engine/recording/recording.h"
+#include "engine/run/run_inputs.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/recording/recording.h"
-#include "scenarios/engine/run/run_inputs.h"
 #include "ui/app/authoring.h"
 #include "ui/app/navigator.h"
 #include "ui/app/run_owner.h"

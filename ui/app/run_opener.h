@@ -8,8 +8,8 @@
 #include <string_view>
 
 #include "base/result.h"
-#include "scenarios/engine/run/run.h"
-#include "scenarios/engine/run/run_source.h"
+#include "engine/run/run.h"
+#include "engine/run/run_source.h"
 #include "ui/kit/command.h"
 
 namespace paxoscope::ui {

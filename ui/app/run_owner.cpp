@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "scenarios/teaching/work/run_memo.h"
+#include "work/run_memo.h"
 
 namespace paxoscope::ui {
 

@@ -7,15 +7,15 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "scenarios/teaching/work/run_memo.h"
-#include "scenarios/teaching/work/saved_run.h"
-#include "scenarios/teaching/work/work_file.h"
 #include "ui/app/authoring.h"
 #include "ui/app/navigator.h"
 #include "ui/app/run_opener.h"
 #include "ui/app/run_owner.h"
 #include "ui/app/screens.h"
 #include "ui/app/work_keeper.h"
+#include "work/run_memo.h"
+#include "work/saved_run.h"
+#include "work/work_file.h"
 
 namespace paxoscope::ui {
 

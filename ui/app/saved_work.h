@@ -4,8 +4,8 @@
 #include <string_view>
 
 #include "base/result.h"
-#include "scenarios/teaching/work/work_library.h"
 #include "ui/kit/command.h"
+#include "work/work_library.h"
 
 namespace paxoscope::ui {
 

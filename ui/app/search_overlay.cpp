@@ -5,7 +5,7 @@
 #include <variant>
 
 #include "base/overloaded.h"
-#include "scenarios/engine/file/setup_edit.h"
+#include "engine/file/setup_edit.h"
 #include "ui/app/navigator.h"
 #include "ui/app/router.h"
 #include "ui/app/run_opener.h"

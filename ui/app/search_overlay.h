@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "scenarios/teaching/reference/search_documents.h"
+#include "reference/search_documents.h"
 
 namespace paxoscope::ui {
 

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <variant>
 
-#include "scenarios/teaching/reference/search_documents.h"
-#include "scenarios/teaching/solve/solution.h"
+#include "reference/search_documents.h"
+#include "solve/solution.h"
 #include "ui/kit/destinations.h"
 
 namespace paxoscope::ui {

@@ -5,9 +5,9 @@
 
 #include "base/hash.h"
 #include "base/text.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/teaching/work/saved_run.h"
+#include "engine/file/writer.h"
 #include "ui/chrome/lms_package.h"
+#include "work/saved_run.h"
 
 namespace paxoscope::ui {
 

@@ -6,10 +6,10 @@
 #include <set>
 #include <string>
 
-#include "scenarios/teaching/work/autosave.h"
 #include "ui/screens/author/author_host.h"
 #include "ui/screens/lab/lab_screen.h"
 #include "ui/screens/teachers/assignment_setup.h"
+#include "work/autosave.h"
 
 namespace paxoscope::ui {
 

@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/export/xml_text.h"
-#include "scenarios/teaching/reference/page_html.h"
+#include "engine/export/xml_text.h"
+#include "reference/page_html.h"
 #include "ui/book/comparison_page.h"
 #include "ui/book/lesson_page.h"
 

@@ -1,8 +1,8 @@
 #include "ui/book/comparison_page.h"
 
 #include "base/text.h"
-#include "scenarios/engine/export/xml_text.h"
-#include "scenarios/teaching/exam/marked_html.h"
+#include "engine/export/xml_text.h"
+#include "exam/marked_html.h"
 #include "ui/book/book_texts.h"
 
 namespace paxoscope::ui::book {

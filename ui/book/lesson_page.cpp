@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/export/xml_text.h"
-#include "scenarios/engine/file/lesson_text.h"
-#include "scenarios/engine/run/narration.h"
-#include "scenarios/teaching/exam/marked_html.h"
+#include "engine/export/xml_text.h"
+#include "engine/file/lesson_text.h"
+#include "engine/run/narration.h"
+#include "exam/marked_html.h"
 #include "ui/book/glossary_links.h"
 #include "ui/book/rule_section.h"
 #include "ui/book/step_figure.h"

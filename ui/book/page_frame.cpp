@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "scenarios/engine/export/xml_text.h"
-#include "scenarios/engine/run/run_inputs.h"
-#include "scenarios/teaching/reference/page_html.h"
+#include "engine/export/xml_text.h"
+#include "engine/run/run_inputs.h"
+#include "reference/page_html.h"
 
 namespace paxoscope::ui::book {
 namespace {

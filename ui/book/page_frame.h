@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "reference/pages.h"
 #include "scenarios/builtin.h"
-#include "scenarios/teaching/reference/pages.h"
 
 namespace paxoscope::ui::book {
 

@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/export/xml_text.h"
-#include "scenarios/teaching/exam/marked_html.h"
-#include "scenarios/teaching/reference/page_html.h"
+#include "engine/export/xml_text.h"
+#include "exam/marked_html.h"
+#include "reference/page_html.h"
 #include "ui/book/page_frame.h"
 
 namespace paxoscope::ui::book {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "base/text.h"
+#include "engine/file/lesson_text.h"
 #include "kinds/kinds.h"
-#include "scenarios/engine/file/lesson_text.h"
 #include "ui/book/log_rows.h"
 #include "ui/kit/fonts.h"
 #include "ui/kit/svg/svg_canvas.h"

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "ui/chrome/members_menu.h"
 #include "ui/kit/bar_button.h"
 #include "ui/views/cluster/lab_picking.h"

@@ -6,16 +6,16 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/engine/run/experiment_file.h"
-#include "scenarios/engine/run/run.h"
-#include "scenarios/engine/run/run_inputs.h"
-#include "scenarios/teaching/work/work_item.h"
+#include "engine/run/experiment_file.h"
+#include "engine/run/run.h"
+#include "engine/run/run_inputs.h"
 #include "ui/chrome/control_bar.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/navigation.h"
 #include "ui/views/menus/cluster_sizes.h"
 #include "ui/views/menus/menus.h"
+#include "work/work_item.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -2,7 +2,7 @@
 // lie between two events.
 #pragma once
 
-#include "scenarios/engine/run/run_source.h"
+#include "engine/run/run_source.h"
 
 namespace paxoscope::ui {
 

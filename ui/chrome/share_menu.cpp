@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/teaching/lesson/draft.h"
+#include "lesson/draft.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 

@@ -1,7 +1,7 @@
 // The top bar of a tested run, which keeps the test's verdict in view wherever the playhead is.
 #pragma once
 
-#include "scenarios/engine/recording/tested_run.h"
+#include "engine/recording/tested_run.h"
 #include "ui/chrome/topbar.h"
 
 namespace paxoscope::ui {

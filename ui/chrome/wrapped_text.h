@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/teaching/reference/text_match.h"
+#include "reference/text_match.h"
 #include "ui/kit/canvas.h"
 #include "ui/kit/theme.h"
 

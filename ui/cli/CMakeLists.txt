@@ -1,4 +1,5 @@
 # The `paxoscope` program.
+include_directories(${PAXOSCOPE_INCLUDE_ROOTS})
 paxoscope_find_headers(header_cli11 CLI CLI11 CLI11::CLI11)
 paxoscope_require_headers(header_cli11 CLI11 libcli11-dev cli11)
 file(GLOB command_sources CONFIGURE_DEPENDS *.cpp */*.cpp test/autograder/*.cpp ${PROJECT_SOURCE_DIR}/ui/arguments/*.cpp)

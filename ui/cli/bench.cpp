@@ -1,5 +1,5 @@
 // paxoscope bench
-#include "scenarios/analysis/measure/bench.h"
+#include "analysis/benchmarks/bench.h"
 
 #include <unistd.h>
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "base/words.h"
-#include "tester/process/spawn.h"
+#include "process/spawn.h"
 
 namespace paxoscope::command {
 

@@ -9,7 +9,7 @@
 #include "history/linearizability.h"
 #include "history/readers/history_reader.h"
 #include "node/platform/output_file.h"
-#include "scenarios/engine/history/history_html.h"
+#include "engine/history_picture/history_html.h"
 #include "ui/cli/command.h"
 #include "ui/cli/reports/history_report.h"
 

@@ -2,8 +2,8 @@
 #include "base/json_writer.h"
 #include "base/plain_line.h"
 #include "base/quantity.h"
-#include "scenarios/engine/recording/opened_files.h"
-#include "scenarios/engine/recording/streamed_check.h"
+#include "engine/recording/opened_files.h"
+#include "engine/recording/streamed_check.h"
 #include "ui/cli/command.h"
 
 namespace paxoscope::command {

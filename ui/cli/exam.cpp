@@ -6,9 +6,9 @@
 #include "base/text.h"
 #include "node/platform/output_file.h"
 #include "ui/cli/command.h"
-#include "scenarios/teaching/exam/sheets.h"
-#include "scenarios/teaching/grading/gradebook.h"
-#include "scenarios/engine/link/link.h"
+#include "exam/sheets.h"
+#include "grading/gradebook.h"
+#include "engine/link/link.h"
 
 namespace paxoscope::command {
 

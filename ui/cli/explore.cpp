@@ -4,10 +4,10 @@
 #include "base/text.h"
 #include "ui/cli/command.h"
 #include "ui/cli/open_run.h"
-#include "scenarios/engine/debug/counterexample.h"
-#include "scenarios/engine/file/typed_command.h"
-#include "scenarios/engine/link/link.h"
-#include "scenarios/engine/run/search.h"
+#include "engine/debug/counterexample.h"
+#include "engine/file/typed_command.h"
+#include "engine/link/link.h"
+#include "engine/run/search.h"
 
 namespace paxoscope::command {
 

@@ -13,9 +13,9 @@
 #include "base/quantity.h"
 #include "fuzzing/ordered_jobs.h"
 #include "node/platform/output_file.h"
+#include "node_simulation/workload/case_file.h"
+#include "node_simulation/workload/case_shrinker.h"
 #include "protocols.h"
-#include "server_sim/workload/case_file.h"
-#include "server_sim/workload/case_shrinker.h"
 #include "ui/cli/command.h"
 #include "ui/cli/reports/status_line.h"
 

@@ -4,11 +4,11 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/engine/file/bare_letters.h"
-#include "scenarios/engine/file/lesson_text.h"
-#include "scenarios/teaching/lesson/check.h"
-#include "scenarios/teaching/lesson/highlighted_entry.h"
-#include "scenarios/teaching/lesson/picture_check.h"
+#include "engine/file/bare_letters.h"
+#include "engine/file/lesson_text.h"
+#include "lesson/check.h"
+#include "lesson/highlighted_entry.h"
+#include "lesson/picture_check.h"
 #include "ui/cli/command.h"
 
 namespace paxoscope::command {

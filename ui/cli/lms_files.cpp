@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "base/ascii.h"
-#include "scenarios/teaching/grading/escaped_text.h"
+#include "grading/escaped_text.h"
 
 namespace paxoscope::command {
 namespace {

@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <map>
 
+#include "assignment/class_results.h"
 #include "base/json_writer.h"
 #include "base/quantity.h"
-#include "scenarios/teaching/assignment/class_results.h"
 #include "ui/cli/command.h"
 #include "ui/cli/mark_files.h"
 

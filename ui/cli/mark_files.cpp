@@ -9,7 +9,7 @@
 #include "base/ascii.h"
 #include "base/decode_text.h"
 #include "base/text.h"
-#include "scenarios/teaching/grading/escaped_text.h"
+#include "grading/escaped_text.h"
 #include "ui/cli/lms_files.h"
 
 namespace paxoscope::command {

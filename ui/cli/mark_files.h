@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "assignment/markbook.h"
 #include "base/result.h"
-#include "scenarios/teaching/assignment/markbook.h"
 
 namespace paxoscope::command {
 

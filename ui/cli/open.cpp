@@ -1,6 +1,6 @@
 #include "ui/cli/open.h"
 
-#include "tester/session/case_store.h"
+#include "session/case_store.h"
 #include "ui/cli/command.h"
 
 #ifdef PAXOSCOPE_SITE_SERVER
@@ -9,10 +9,10 @@
 #include <filesystem>
 
 #include "base/json_writer.h"
+#include "engine/link/link.h"
+#include "engine/recording/opened_files.h"
 #include "history/readers/history_reader.h"
 #include "node/http/site_server.h"
-#include "scenarios/engine/link/link.h"
-#include "scenarios/engine/recording/opened_files.h"
 #include "ui/cli/browser.h"
 #include "ui/cli/installation.h"
 #include "ui/cli/open_run.h"

@@ -11,7 +11,7 @@
 #include "base/text.h"
 #include "ui/cli/command.h"
 #include "base/words.h"
-#include "scenarios/engine/link/link.h"
+#include "engine/link/link.h"
 
 namespace paxoscope::command {
 

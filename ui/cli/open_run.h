@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 
 namespace paxoscope::command {
 

@@ -7,7 +7,7 @@
 #include "node/platform/output_file.h"
 #include "protocols.h"
 #include "replica/textbook.h"
-#include "scenarios/teaching/reference/paper_sections.h"
+#include "reference/paper_sections.h"
 #include "ui/cli/command.h"
 
 namespace paxoscope::command {

@@ -1,6 +1,6 @@
 #include "ui/cli/run_story.h"
 
-#include "scenarios/engine/link/link.h"
+#include "engine/link/link.h"
 #include "ui/cli/command.h"
 
 namespace paxoscope::command {

@@ -1,8 +1,8 @@
 // What `paxoscope run --story` prints.
 #pragma once
 
+#include "analysis/story/told_story.h"
 #include "base/json_writer.h"
-#include "scenarios/analysis/story/told_story.h"
 
 namespace paxoscope::command {
 

@@ -6,7 +6,7 @@
 
 #include "base/words.h"
 #include "history/readers/text_input.h"
-#include "scenarios/teaching/solve/solve.h"
+#include "solve/solve.h"
 #include "ui/cli/command.h"
 #include "ui/cli/reports/solution_report.h"
 

@@ -4,12 +4,12 @@
 #include <cstdio>
 #include <filesystem>
 
+#include "analysis/sweep/sweep_text.h"
 #include "base/json_writer.h"
 #include "base/text.h"
+#include "engine/link/link.h"
 #include "fuzzing/ordered_jobs.h"
 #include "protocols.h"
-#include "scenarios/analysis/sweep/sweep_text.h"
-#include "scenarios/engine/link/link.h"
 #include "ui/cli/open_run.h"
 
 namespace paxoscope::command {

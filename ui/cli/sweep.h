@@ -1,7 +1,7 @@
 // paxoscope table SCENARIO
 #pragma once
 
-#include "scenarios/analysis/sweep/sweep_row.h"
+#include "analysis/sweep/sweep_row.h"
 #include "ui/cli/command.h"
 
 namespace paxoscope::command {

@@ -9,12 +9,12 @@
 #include "ui/cli/command.h"
 #include "ui/cli/sweep.h"
 #include "fuzzing/ordered_jobs.h"
-#include "scenarios/analysis/atlas/atlas.h"
-#include "scenarios/engine/file/scenario.h"
+#include "analysis/atlas/atlas.h"
+#include "engine/file/scenario.h"
 #include "base/words.h"
-#include "scenarios/engine/link/link.h"
-#include "scenarios/analysis/measure/survival.h"
-#include "scenarios/analysis/sweep/sweep_plan.h"
+#include "engine/link/link.h"
+#include "analysis/benchmarks/survival.h"
+#include "analysis/sweep/sweep_plan.h"
 
 namespace paxoscope::command {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tester/session/session_options.h"
+#include "session/session_options.h"
 
 namespace CLI {
 class App;

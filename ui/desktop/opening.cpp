@@ -6,10 +6,10 @@
 
 #include "base/plain_line.h"
 #include "base/text.h"
-#include "scenarios/engine/recording/opened_files.h"
-#include "scenarios/teaching/work/work_file.h"
+#include "engine/recording/opened_files.h"
 #include "ui/app/app.h"
 #include "ui/sample_failure.h"
+#include "work/work_file.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/engine/run/run_types.h"
+#include "engine/run/run_types.h"
 #include "ui/kit/theme.h"
 
 namespace paxoscope::ui {

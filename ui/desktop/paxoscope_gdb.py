@@ -162,9 +162,9 @@ def find_printer(value: gdb.Value) -> Printer | None:
 REPORTING_FUNCTION = re.compile(r"paxoscope::(LineTracer::|[\w:]+::Observer<.*>::(report|trace)<)")
 # `step` passes over the code that only reports what a handler does, and over the standard library.
 SKIPPED = (
-    "-gfile core/replica/observer.h",
-    "-gfile core/replica/line_*",
-    "-gfile core/replica/report_writers.h",
+    "-gfile core/foundations/replica/observer.h",
+    "-gfile core/foundations/replica/line_*",
+    "-gfile core/foundations/replica/report_writers.h",
     "-gfile line_hooks.h",
     "-gfile explain/*",
     "-rfunction ^paxoscope::(HookPlace|Notes)::",

@@ -6,7 +6,7 @@
 #include <fstream>
 
 #include "base/text.h"
-#include "scenarios/teaching/reference/data_files.h"
+#include "reference/data_files.h"
 
 namespace paxoscope::ui {
 namespace {

@@ -4,8 +4,8 @@
 #include <cstdio>
 
 #include "base/text.h"
-#include "scenarios/engine/debug/source_lines.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/debug/source_lines.h"
+#include "engine/run/run.h"
 
 // paxoscope_gdb.py breaks at this function, sets the flag, and arranges a stop in the handler that called the
 // hook.

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/engine/run/run_types.h"
+#include "engine/run/run_types.h"
 
 namespace paxoscope::ui {
 

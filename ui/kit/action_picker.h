@@ -8,7 +8,7 @@
 
 #include "base/address.h"
 #include "base/result.h"
-#include "scenarios/engine/file/scenario.h"
+#include "engine/file/scenario.h"
 #include "ui/kit/item.h"
 #include "view/observation.h"
 

@@ -9,9 +9,9 @@
 #include <variant>
 #include <vector>
 
+#include "engine/run/run_types.h"
 #include "imgui.h"
 #include "replica/subjects.h"
-#include "scenarios/engine/run/run_types.h"
 #include "ui/kit/destinations.h"
 #include "ui/kit/item.h"
 #include "ui/kit/panel_id.h"

@@ -1,7 +1,7 @@
 #include "ui/kit/view.h"
 
 #include "protocols.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 
 namespace paxoscope::ui {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "explore/spread.h"
-#include "scenarios/engine/run/run_types.h"
+#include "engine/run/run_types.h"
 #include "ui/kit/action_picker.h"
 #include "ui/kit/command.h"
 #include "ui/kit/memory.h"
@@ -18,8 +18,8 @@
 
 namespace paxoscope {
 struct Exploration;  // explore/explorer.h
-class Recording;     // scenarios/engine/recording/recording.h
-class LeaderHistory;  // scenarios/analysis/causes/leader_history.h
+class Recording;     // engine/recording/recording.h
+class LeaderHistory;  // analysis/causes/leader_history.h
 }
 
 namespace paxoscope::ui {

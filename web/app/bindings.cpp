@@ -1,9 +1,9 @@
 // What the app module adds: an Engine over the run that is on screen, and the App's error card.
 #include <emscripten/bind.h>
 
-#include "scenarios/teaching/lesson/play.h"
-#include "scenarios/teaching/solve/question_link.h"
-#include "scenarios/engine/run/run_inputs.h"
+#include "lesson/play.h"
+#include "solve/question_link.h"
+#include "engine/run/run_inputs.h"
 #include "ui/kit/fonts.h"
 #include "web/app/screen.h"
 #include "web/engine.h"

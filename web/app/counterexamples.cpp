@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/engine/debug/known_counterexamples.h"
+#include "engine/debug/known_counterexamples.h"
 
 namespace paxoscope {
 namespace {

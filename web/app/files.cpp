@@ -1,7 +1,7 @@
 // Bindings through which public/files.js hands over the files that the user opens.
 #include <emscripten/bind.h>
 
-#include "scenarios/engine/recording/opened_files.h"
+#include "engine/recording/opened_files.h"
 #include "ui/app/open_files.h"
 #include "web/app/screen.h"
 

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "base/text.h"
-#include "scenarios/teaching/reference/data_files.h"
+#include "reference/data_files.h"
 #include "web/app/screen.h"
 
 std::string_view paxoscope::reference::embedded_data_file(DataFile file) {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "imgui_internal.h"
-#include "scenarios/engine/run/experiment_file.h"
+#include "engine/run/experiment_file.h"
 #include "ui/kit/fonts.h"
 #include "ui/kit/theme.h"
 #include "web/app/glyphs.h"

@@ -2,13 +2,13 @@
 
 #include <emscripten/bind.h>
 
-#include "scenarios/engine/debug/counterexample.h"
-#include "scenarios/teaching/exam/question_text.h"
-#include "scenarios/teaching/exam/sheets.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/engine/run/journal_text.h"
-#include "scenarios/engine/run/run_inputs.h"
-#include "scenarios/engine/run/search.h"
+#include "engine/debug/counterexample.h"
+#include "exam/question_text.h"
+#include "exam/sheets.h"
+#include "engine/file/writer.h"
+#include "engine/run/journal_text.h"
+#include "engine/run/run_inputs.h"
+#include "engine/run/search.h"
 #include "ui/chrome/lms_package.h"
 #include "web/values.h"
 

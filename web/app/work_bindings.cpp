@@ -2,8 +2,8 @@
 // public/keep.js and public/address.js keep the rest of the user's work across a reload and Back.
 #include <emscripten/bind.h>
 
-#include "scenarios/teaching/work/work_file.h"
 #include "web/app/screen.h"
+#include "work/work_file.h"
 
 namespace paxoscope::web {
 namespace {

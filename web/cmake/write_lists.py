@@ -123,18 +123,18 @@ def initializers(path: str, array: str) -> list[list[str]]:
 
 
 def question_kinds() -> str:
-    path = "scenarios/teaching/exam/exam.cpp"
+    path = "core/teaching/exam/exam.cpp"
     topics = dict(re.findall(r'(k\w+) = "(.*)";', source(path)))
     rows = []
     for number, name, question, protocol, _, topic, lesson, *_ in initializers(path, "kKinds"):
-        kind = number if number.isdigit() else str(constant("scenarios/teaching/exam/timeline_questions.h", number))
+        kind = number if number.isdigit() else str(constant("core/teaching/exam/timeline_questions.h", number))
         rows.append([kind, f"{name}: {question}", topics[topic], protocol, lesson_link(lesson)])
     return table(["Kind", "Question", "Topic", "Protocol", "Taught in"], rows)
 
 
 def invariants() -> str:
     rows = []
-    for check, title, meaning, *aliases in initializers("core/check/checker.cpp", "kChecks"):
+    for check, title, meaning, *aliases in initializers("core/simulator/check/checker.cpp", "kChecks"):
         rows.append([f"`{check}`", ", or ".join([title.partition(":")[0], *aliases]), meaning])
     return table(["ID", "Name", "Invariant"], rows)
 

@@ -201,7 +201,7 @@ def describe(groups: dict[str, dict[str, str]]) -> str:
 
 def public_headers() -> dict[str, dict[str, str]]:
     """Returns the text of each public header, under its heading."""
-    roots = [ROOT / root for root in read_list("include-roots.txt")]
+    roots = [ROOT / line.split()[0] for line in read_list("include-roots.txt")]
     groups: dict[str, dict[str, str]] = {}
     for line in read_list("public-headers.txt"):
         if line.startswith("## "):

@@ -2,7 +2,7 @@
 #include <emscripten/bind.h>
 #include <emscripten/emscripten.h>
 
-#include "scenarios/analysis/measure/bench.h"
+#include "analysis/benchmarks/bench.h"
 
 namespace paxoscope::web {
 namespace {

@@ -4,10 +4,10 @@
 
 #include "base/assert.h"
 #include "base/quantity.h"
-#include "tester/checks/endings.h"
-#include "tester/checks/failure_builder.h"
-#include "tester/checks/store_failure.h"
-#include "tester/model/field_names.h"
+#include "checks/endings.h"
+#include "checks/failure_builder.h"
+#include "checks/store_failure.h"
+#include "model/field_names.h"
 #include "view/observation.h"
 
 namespace paxoscope::testing {

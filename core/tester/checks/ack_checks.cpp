@@ -1,9 +1,9 @@
-#include "tester/checks/ack_checks.h"
+#include "checks/ack_checks.h"
 
 #include <algorithm>
 
-#include "tester/checks/entry_loss.h"
-#include "tester/checks/failure_builder.h"
+#include "checks/entry_loss.h"
+#include "checks/failure_builder.h"
 
 namespace paxoscope::testing::checks {
 

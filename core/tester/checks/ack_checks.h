@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "tester/checks/evidence.h"
-#include "tester/model/failure.h"
+#include "checks/evidence.h"
+#include "model/failure.h"
 
 namespace paxoscope::testing::checks {
 

@@ -1,18 +1,18 @@
-#include "tester/checks/checks.h"
+#include "checks/checks.h"
 
 #include <algorithm>
 
-#include "tester/checks/ack_checks.h"
-#include "tester/checks/commit_checks.h"
-#include "tester/checks/completeness_check.h"
-#include "tester/checks/evidence.h"
-#include "tester/checks/leader_checks.h"
-#include "tester/checks/linearizable_check.h"
-#include "tester/checks/log_matching_check.h"
-#include "tester/checks/one_vote_check.h"
-#include "tester/checks/service_checks.h"
-#include "tester/checks/stale_term_check.h"
-#include "tester/checks/store_checks.h"
+#include "checks/ack_checks.h"
+#include "checks/commit_checks.h"
+#include "checks/completeness_check.h"
+#include "checks/evidence.h"
+#include "checks/leader_checks.h"
+#include "checks/linearizable_check.h"
+#include "checks/log_matching_check.h"
+#include "checks/one_vote_check.h"
+#include "checks/service_checks.h"
+#include "checks/stale_term_check.h"
+#include "checks/store_checks.h"
 
 namespace paxoscope::testing {
 

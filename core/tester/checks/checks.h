@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "tester/checks/coverage.h"
-#include "tester/model/failure.h"
-#include "tester/model/transcript.h"
+#include "checks/coverage.h"
+#include "model/failure.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

@@ -1,4 +1,4 @@
-#include "tester/checks/command_tracker.h"
+#include "checks/command_tracker.h"
 
 #include "base/assert.h"
 

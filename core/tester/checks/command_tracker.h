@@ -4,7 +4,7 @@
 #include <array>
 #include <vector>
 
-#include "tester/model/transcript.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing::checks {
 

@@ -1,9 +1,9 @@
-#include "tester/checks/commit_checks.h"
+#include "checks/commit_checks.h"
 
-#include "tester/checks/entry_names.h"
-#include "tester/checks/failure_builder.h"
-#include "tester/checks/follower_commit.h"
-#include "tester/checks/misread_reply.h"
+#include "checks/entry_names.h"
+#include "checks/failure_builder.h"
+#include "checks/follower_commit.h"
+#include "checks/misread_reply.h"
 
 namespace paxoscope::testing::checks {
 

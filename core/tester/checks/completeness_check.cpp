@@ -1,7 +1,7 @@
-#include "tester/checks/completeness_check.h"
+#include "checks/completeness_check.h"
 
-#include "tester/checks/entry_names.h"
-#include "tester/checks/failure_builder.h"
+#include "checks/entry_names.h"
+#include "checks/failure_builder.h"
 
 namespace paxoscope::testing::checks {
 

@@ -1,4 +1,4 @@
-#include "tester/checks/coverage.h"
+#include "checks/coverage.h"
 
 #include "check/checker.h"
 

@@ -1,9 +1,9 @@
-#include "tester/checks/deadlock.h"
+#include "checks/deadlock.h"
 
 #include <algorithm>
 #include <map>
 
-#include "tester/checks/failure_builder.h"
+#include "checks/failure_builder.h"
 #include "view/observation.h"
 
 namespace paxoscope::testing::checks {

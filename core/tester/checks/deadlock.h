@@ -4,8 +4,8 @@
 #include <optional>
 #include <vector>
 
-#include "tester/model/cluster.h"
-#include "tester/model/failure.h"
+#include "model/cluster.h"
+#include "model/failure.h"
 
 namespace paxoscope::testing::checks {
 

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "tester/checks/stall_scene.h"
-#include "tester/checks/unrecognized_requests.h"
+#include "checks/stall_scene.h"
+#include "checks/unrecognized_requests.h"
 
 namespace paxoscope::testing::checks {
 

@@ -3,9 +3,9 @@
 
 #include <vector>
 
-#include "tester/model/cluster.h"
-#include "tester/model/failure.h"
-#include "tester/model/transcript.h"
+#include "model/cluster.h"
+#include "model/failure.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

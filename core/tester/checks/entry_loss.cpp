@@ -1,9 +1,9 @@
-#include "tester/checks/entry_loss.h"
+#include "checks/entry_loss.h"
 
 #include <algorithm>
 
-#include "tester/checks/entry_names.h"
-#include "tester/checks/failure_builder.h"
+#include "checks/entry_names.h"
+#include "checks/failure_builder.h"
 
 namespace paxoscope::testing::checks {
 

@@ -1,4 +1,4 @@
-#include "tester/checks/entry_names.h"
+#include "checks/entry_names.h"
 
 #include <algorithm>
 

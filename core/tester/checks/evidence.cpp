@@ -1,9 +1,9 @@
-#include "tester/checks/evidence.h"
+#include "checks/evidence.h"
 
 #include <algorithm>
 
 #include "base/assert.h"
-#include "tester/model/field_names.h"
+#include "model/field_names.h"
 
 namespace paxoscope::testing::checks {
 

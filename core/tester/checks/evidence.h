@@ -6,10 +6,10 @@
 #include <optional>
 #include <vector>
 
-#include "tester/checks/command_tracker.h"
-#include "tester/checks/vote_kinds.h"
-#include "tester/checks/wire_log.h"
-#include "tester/model/transcript.h"
+#include "checks/command_tracker.h"
+#include "checks/vote_kinds.h"
+#include "checks/wire_log.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing::checks {
 

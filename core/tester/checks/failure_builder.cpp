@@ -1,4 +1,4 @@
-#include "tester/checks/failure_builder.h"
+#include "checks/failure_builder.h"
 
 #include <algorithm>
 

@@ -4,9 +4,9 @@
 #include <string>
 
 #include "base/text.h"
-#include "tester/checks/coverage.h"
-#include "tester/checks/evidence.h"
-#include "tester/model/failure.h"
+#include "checks/coverage.h"
+#include "checks/evidence.h"
+#include "model/failure.h"
 
 namespace paxoscope::testing::checks {
 

@@ -1,6 +1,6 @@
-#include "tester/checks/follower_commit.h"
+#include "checks/follower_commit.h"
 
-#include "tester/checks/entry_names.h"
+#include "checks/entry_names.h"
 
 namespace paxoscope::testing::checks {
 

@@ -1,7 +1,7 @@
 // Explains why a follower applied an entry that no leader had committed.
 #pragma once
 
-#include "tester/checks/failure_builder.h"
+#include "checks/failure_builder.h"
 
 namespace paxoscope::testing::checks {
 

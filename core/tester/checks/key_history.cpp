@@ -1,4 +1,4 @@
-#include "tester/checks/key_history.h"
+#include "checks/key_history.h"
 
 #include <algorithm>
 #include <string>

@@ -3,8 +3,8 @@
 
 #include <vector>
 
+#include "checks/evidence.h"
 #include "history/linearizability.h"
-#include "tester/checks/evidence.h"
 
 namespace paxoscope::testing::checks {
 

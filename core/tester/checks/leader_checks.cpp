@@ -1,8 +1,8 @@
-#include "tester/checks/leader_checks.h"
+#include "checks/leader_checks.h"
 
 #include "base/quantity.h"
-#include "tester/checks/failure_builder.h"
-#include "tester/checks/unrecognized_requests.h"
+#include "checks/failure_builder.h"
+#include "checks/unrecognized_requests.h"
 
 namespace paxoscope::testing::checks {
 

@@ -1,7 +1,7 @@
-#include "tester/checks/linearizable_check.h"
+#include "checks/linearizable_check.h"
 
-#include "tester/checks/failure_builder.h"
-#include "tester/checks/key_history.h"
+#include "checks/failure_builder.h"
+#include "checks/key_history.h"
 
 namespace paxoscope::testing::checks {
 namespace {

@@ -1,8 +1,8 @@
-#include "tester/checks/log_matching_check.h"
+#include "checks/log_matching_check.h"
 
 #include <algorithm>
 
-#include "tester/checks/failure_builder.h"
+#include "checks/failure_builder.h"
 
 namespace paxoscope::testing::checks {
 

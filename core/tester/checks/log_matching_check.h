@@ -4,8 +4,8 @@
 #include <array>
 #include <optional>
 
-#include "tester/checks/evidence.h"
-#include "tester/model/failure.h"
+#include "checks/evidence.h"
+#include "model/failure.h"
 
 namespace paxoscope::testing::checks {
 

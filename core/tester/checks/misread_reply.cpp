@@ -1,4 +1,4 @@
-#include "tester/checks/misread_reply.h"
+#include "checks/misread_reply.h"
 
 #include <algorithm>
 #include <vector>

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "tester/checks/failure_builder.h"
+#include "checks/failure_builder.h"
 
 namespace paxoscope::testing::checks {
 

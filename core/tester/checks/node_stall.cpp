@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "tester/checks/endings.h"
-#include "tester/checks/stall_scene.h"
+#include "checks/endings.h"
+#include "checks/stall_scene.h"
 
 namespace paxoscope::testing {
 

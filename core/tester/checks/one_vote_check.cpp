@@ -1,6 +1,6 @@
-#include "tester/checks/one_vote_check.h"
+#include "checks/one_vote_check.h"
 
-#include "tester/checks/failure_builder.h"
+#include "checks/failure_builder.h"
 
 namespace paxoscope::testing::checks {
 

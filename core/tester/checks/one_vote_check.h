@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "tester/checks/evidence.h"
-#include "tester/model/failure.h"
+#include "checks/evidence.h"
+#include "model/failure.h"
 
 namespace paxoscope::testing::checks {
 

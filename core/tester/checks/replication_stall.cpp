@@ -1,8 +1,8 @@
 // diagnose_replication() and diagnose_follower() of stall_scene.h.
 #include <algorithm>
 
-#include "tester/checks/entry_names.h"
-#include "tester/checks/stall_scene.h"
+#include "checks/entry_names.h"
+#include "checks/stall_scene.h"
 
 namespace paxoscope::testing::checks {
 

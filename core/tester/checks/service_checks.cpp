@@ -1,7 +1,7 @@
-#include "tester/checks/service_checks.h"
+#include "checks/service_checks.h"
 
-#include "tester/checks/failure_builder.h"
-#include "tester/checks/follower_commit.h"
+#include "checks/failure_builder.h"
+#include "checks/follower_commit.h"
 #include "view/observation.h"
 
 namespace paxoscope::testing::checks {

@@ -1,6 +1,6 @@
-#include "tester/checks/stale_term_check.h"
+#include "checks/stale_term_check.h"
 
-#include "tester/checks/failure_builder.h"
+#include "checks/failure_builder.h"
 #include "view/observation.h"
 
 namespace paxoscope::testing::checks {

@@ -1,9 +1,9 @@
-#include "tester/checks/stall_scene.h"
+#include "checks/stall_scene.h"
 
 #include <algorithm>
 
-#include "tester/checks/deadlock.h"
-#include "tester/checks/endings.h"
+#include "checks/deadlock.h"
+#include "checks/endings.h"
 
 namespace paxoscope::testing {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tester/checks/failure_builder.h"
+#include "checks/failure_builder.h"
 
 namespace paxoscope::testing::checks {
 

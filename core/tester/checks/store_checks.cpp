@@ -1,10 +1,10 @@
-#include "tester/checks/store_checks.h"
+#include "checks/store_checks.h"
 
 #include <algorithm>
 
+#include "checks/store_diagnosis.h"
+#include "checks/store_failure.h"
 #include "history/linearizability.h"
-#include "tester/checks/store_diagnosis.h"
-#include "tester/checks/store_failure.h"
 
 namespace paxoscope::testing::checks {
 namespace {

@@ -1,11 +1,11 @@
-#include "tester/checks/store_diagnosis.h"
+#include "checks/store_diagnosis.h"
 
 #include <algorithm>
 #include <map>
 
 #include "base/quantity.h"
-#include "tester/checks/store_evidence.h"
-#include "tester/checks/store_failure.h"
+#include "checks/store_evidence.h"
+#include "checks/store_failure.h"
 
 namespace paxoscope::testing::checks {
 namespace {

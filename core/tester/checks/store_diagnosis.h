@@ -1,8 +1,8 @@
 // Names the cause of a history of Clerks that is not linearizable.
 #pragma once
 
-#include "tester/checks/evidence.h"
-#include "tester/model/failure.h"
+#include "checks/evidence.h"
+#include "model/failure.h"
 
 namespace paxoscope::testing::checks {
 

@@ -1,8 +1,8 @@
-#include "tester/checks/store_evidence.h"
+#include "checks/store_evidence.h"
 
 #include <algorithm>
 
-#include "tester/checks/store_failure.h"
+#include "checks/store_failure.h"
 
 namespace paxoscope::testing::checks {
 namespace {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "tester/checks/evidence.h"
+#include "checks/evidence.h"
 
 namespace paxoscope::testing::checks {
 

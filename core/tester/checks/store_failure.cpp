@@ -1,4 +1,4 @@
-#include "tester/checks/store_failure.h"
+#include "checks/store_failure.h"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "tester/checks/failure_builder.h"
+#include "checks/failure_builder.h"
 
 namespace paxoscope::testing::checks {
 

@@ -2,10 +2,10 @@
 #include <algorithm>
 
 #include "base/quantity.h"
-#include "tester/checks/deadlock.h"
-#include "tester/checks/endings.h"
-#include "tester/checks/stall_scene.h"
-#include "tester/checks/store_failure.h"
+#include "checks/deadlock.h"
+#include "checks/endings.h"
+#include "checks/stall_scene.h"
+#include "checks/store_failure.h"
 
 namespace paxoscope::testing {
 namespace checks {

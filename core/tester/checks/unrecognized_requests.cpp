@@ -1,7 +1,7 @@
-#include "tester/checks/unrecognized_requests.h"
+#include "checks/unrecognized_requests.h"
 
-#include "tester/checks/failure_builder.h"
-#include "tester/model/rpc_name.h"
+#include "checks/failure_builder.h"
+#include "model/rpc_name.h"
 
 namespace paxoscope::testing::checks {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "tester/model/transcript.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing::checks {
 

@@ -1,10 +1,10 @@
-#include "tester/checks/vote_kinds.h"
+#include "checks/vote_kinds.h"
 
 #include <algorithm>
 
 #include "base/text.h"
-#include "tester/checks/unrecognized_requests.h"
-#include "tester/model/field_names.h"
+#include "checks/unrecognized_requests.h"
+#include "model/field_names.h"
 
 namespace paxoscope::testing::checks {
 

@@ -1,4 +1,4 @@
-#include "tester/checks/wire_log.h"
+#include "checks/wire_log.h"
 
 #include <algorithm>
 #include <functional>

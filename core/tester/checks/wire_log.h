@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "tester/model/transcript.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing::checks {
 

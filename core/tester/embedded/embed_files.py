@@ -11,7 +11,7 @@ def main(output: str, files: list[str]) -> None:
         for path in sorted(map(Path, files))
     )
     Path(output).write_text(
-        '#include "tester/embedded/embedded_files.h"\n\n'
+        '#include "embedded/embedded_files.h"\n\n'
         "std::span<const paxoscope::testing::EmbeddedFile> paxoscope::testing::embedded_files() {\n"
         f"  static constexpr EmbeddedFile kFiles[] = {{\n{rows}  }};\n"
         "  return kFiles;\n"

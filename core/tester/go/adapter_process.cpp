@@ -1,4 +1,4 @@
-#include "tester/go/adapter_process.h"
+#include "go/adapter_process.h"
 
 #include <fcntl.h>
 #include <poll.h>

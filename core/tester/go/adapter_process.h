@@ -7,11 +7,11 @@
 #include <string_view>
 
 #include "base/result.h"
-#include "tester/go/adapter_protocol.h"
-#include "tester/go/go_binary.h"
-#include "tester/model/cluster.h"
-#include "tester/process/subprocess.h"
-#include "tester/process/watchdog.h"
+#include "go/adapter_protocol.h"
+#include "go/go_binary.h"
+#include "model/cluster.h"
+#include "process/subprocess.h"
+#include "process/watchdog.h"
 
 namespace paxoscope::testing {
 

@@ -3,8 +3,8 @@
 
 #include <filesystem>
 
-#include "tester/go/stack_dump.h"
-#include "tester/process/subprocess.h"
+#include "go/stack_dump.h"
+#include "process/subprocess.h"
 
 namespace paxoscope::testing {
 

@@ -5,12 +5,12 @@
 #include <charconv>
 
 #include "base/assert.h"
-#include "tester/go/adapter_process.h"
-#include "tester/go/go_program.h"
-#include "tester/go/go_source.h"
-#include "tester/go/playback_stream.h"
-#include "tester/go/record_decoder.h"
-#include "tester/go/toolchain.h"
+#include "go/adapter_process.h"
+#include "go/go_program.h"
+#include "go/go_source.h"
+#include "go/playback_stream.h"
+#include "go/record_decoder.h"
+#include "go/toolchain.h"
 
 namespace paxoscope::testing {
 namespace {

@@ -1,11 +1,11 @@
-#include "tester/go/go_mod.h"
+#include "go/go_mod.h"
 
 #include <algorithm>
 #include <charconv>
 #include <vector>
 
 #include "base/words.h"
-#include "tester/go/go_source.h"
+#include "go/go_source.h"
 
 namespace paxoscope::testing {
 namespace {

@@ -1,13 +1,13 @@
-#include "tester/go/go_program.h"
+#include "go/go_program.h"
 
 #include <algorithm>
 
-#include "tester/go/go_binary.h"
-#include "tester/go/go_mod.h"
-#include "tester/go/lab_solution.h"
-#include "tester/go/overlay.h"
-#include "tester/go/runtime_edits.h"
-#include "tester/go/toolchain.h"
+#include "go/go_binary.h"
+#include "go/go_mod.h"
+#include "go/lab_solution.h"
+#include "go/overlay.h"
+#include "go/runtime_edits.h"
+#include "go/toolchain.h"
 
 namespace paxoscope::testing {
 namespace {

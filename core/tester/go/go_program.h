@@ -6,7 +6,7 @@
 #include <string>
 
 #include "base/result.h"
-#include "tester/model/cluster.h"
+#include "model/cluster.h"
 
 namespace paxoscope::testing {
 

@@ -1,4 +1,4 @@
-#include "tester/go/go_source.h"
+#include "go/go_source.h"
 
 #include <algorithm>
 #include <fstream>

@@ -1,9 +1,9 @@
-#include "tester/go/lab_solution.h"
+#include "go/lab_solution.h"
 
 #include <algorithm>
 #include <map>
 
-#include "tester/go/go_mod.h"
+#include "go/go_mod.h"
 
 namespace paxoscope::testing {
 namespace {

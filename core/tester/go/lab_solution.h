@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "base/result.h"
-#include "tester/go/go_source.h"
-#include "tester/model/clerks.h"
+#include "go/go_source.h"
+#include "model/clerks.h"
 
 namespace paxoscope::testing {
 

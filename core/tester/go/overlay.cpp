@@ -1,4 +1,4 @@
-#include "tester/go/overlay.h"
+#include "go/overlay.h"
 
 #include <algorithm>
 #include <cctype>
@@ -6,8 +6,8 @@
 
 #include "base/json_writer.h"
 #include "base/text.h"
-#include "tester/embedded/embedded_files.h"
-#include "tester/process/subprocess.h"
+#include "embedded/embedded_files.h"
+#include "process/subprocess.h"
 
 namespace paxoscope::testing {
 namespace {

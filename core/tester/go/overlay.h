@@ -7,7 +7,7 @@
 #include <string>
 
 #include "base/result.h"
-#include "tester/go/lab_solution.h"
+#include "go/lab_solution.h"
 
 namespace paxoscope::testing {
 

@@ -1,4 +1,4 @@
-#include "tester/go/playback_stream.h"
+#include "go/playback_stream.h"
 
 #include <algorithm>
 

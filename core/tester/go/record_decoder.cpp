@@ -1,4 +1,4 @@
-#include "tester/go/record_decoder.h"
+#include "go/record_decoder.h"
 
 namespace paxoscope::testing {
 namespace {

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "base/result.h"
-#include "tester/go/adapter_protocol.h"
-#include "tester/model/transcript.h"
-#include "tester/process/print_collector.h"
+#include "go/adapter_protocol.h"
+#include "model/transcript.h"
+#include "process/print_collector.h"
 
 namespace paxoscope::testing {
 

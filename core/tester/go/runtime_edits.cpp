@@ -1,6 +1,6 @@
-#include "tester/go/runtime_edits.h"
+#include "go/runtime_edits.h"
 
-#include "tester/embedded/embedded_files.h"
+#include "embedded/embedded_files.h"
 
 namespace paxoscope::testing {
 namespace {

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "base/result.h"
-#include "tester/go/overlay.h"
-#include "tester/go/toolchain.h"
+#include "go/overlay.h"
+#include "go/toolchain.h"
 
 namespace paxoscope::testing {
 

@@ -1,10 +1,10 @@
-#include "tester/go/stack_dump.h"
+#include "go/stack_dump.h"
 
 #include <algorithm>
 #include <charconv>
 
 #include "base/words.h"
-#include "tester/go/go_source.h"
+#include "go/go_source.h"
 
 namespace paxoscope::testing {
 namespace {

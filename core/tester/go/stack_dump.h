@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tester/model/cluster.h"
+#include "model/cluster.h"
 
 namespace paxoscope::testing {
 

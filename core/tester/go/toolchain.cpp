@@ -1,4 +1,4 @@
-#include "tester/go/toolchain.h"
+#include "go/toolchain.h"
 
 #include <unistd.h>
 
@@ -8,10 +8,10 @@
 
 #include "base/text.h"
 #include "base/words.h"
-#include "tester/go/go_mod.h"
-#include "tester/go/go_source.h"
-#include "tester/process/architecture.h"
-#include "tester/process/subprocess.h"
+#include "go/go_mod.h"
+#include "go/go_source.h"
+#include "process/architecture.h"
+#include "process/subprocess.h"
 
 namespace paxoscope::testing {
 namespace {

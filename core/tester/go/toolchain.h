@@ -5,7 +5,7 @@
 #include <string>
 
 #include "base/result.h"
-#include "tester/go/go_mod.h"
+#include "go/go_mod.h"
 
 namespace paxoscope::testing {
 

@@ -1,10 +1,10 @@
-#include "tester/maelstrom/client_protocol.h"
+#include "maelstrom/client_protocol.h"
 
 #include <algorithm>
 #include <string_view>
 
 #include "base/text.h"
-#include "tester/maelstrom/node_json.h"
+#include "maelstrom/node_json.h"
 
 namespace paxoscope::testing {
 namespace {

@@ -6,7 +6,7 @@
 #include "base/json_parser.h"
 #include "base/json_writer.h"
 #include "base/result.h"
-#include "tester/model/transcript.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

@@ -1,10 +1,10 @@
-#include "tester/maelstrom/error_streams.h"
+#include "maelstrom/error_streams.h"
 
 #include <memory>
 #include <tuple>
 
 #include "base/text.h"
-#include "tester/maelstrom/node_json.h"
+#include "maelstrom/node_json.h"
 
 namespace paxoscope::testing {
 namespace {

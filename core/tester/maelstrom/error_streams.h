@@ -9,11 +9,11 @@
 #include <string_view>
 #include <vector>
 
-#include "tester/maelstrom/line_buffer.h"
-#include "tester/maelstrom/state_line.h"
-#include "tester/maelstrom/traceback_reader.h"
-#include "tester/model/transcript.h"
-#include "tester/process/print_collector.h"
+#include "maelstrom/line_buffer.h"
+#include "maelstrom/state_line.h"
+#include "maelstrom/traceback_reader.h"
+#include "model/transcript.h"
+#include "process/print_collector.h"
 
 namespace paxoscope::testing {
 

@@ -1,4 +1,4 @@
-#include "tester/maelstrom/message_router.h"
+#include "maelstrom/message_router.h"
 
 #include <algorithm>
 #include <memory>
@@ -6,8 +6,8 @@
 #include "base/assert.h"
 #include "base/decode_text.h"
 #include "base/text.h"
-#include "tester/maelstrom/client_protocol.h"
-#include "tester/maelstrom/node_json.h"
+#include "maelstrom/client_protocol.h"
+#include "maelstrom/node_json.h"
 
 namespace paxoscope::testing {
 namespace {

@@ -10,7 +10,7 @@
 
 #include "base/json_parser.h"
 #include "base/json_writer.h"
-#include "tester/model/transcript.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

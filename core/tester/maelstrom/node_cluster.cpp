@@ -1,4 +1,4 @@
-#include "tester/maelstrom/node_cluster.h"
+#include "maelstrom/node_cluster.h"
 
 #include <algorithm>
 #include <csignal>
@@ -6,7 +6,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
-#include "tester/maelstrom/node_json.h"
+#include "maelstrom/node_json.h"
 
 namespace paxoscope::testing {
 namespace {

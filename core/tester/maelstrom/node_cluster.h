@@ -7,13 +7,13 @@
 #include <string>
 #include <vector>
 
-#include "tester/maelstrom/error_streams.h"
-#include "tester/maelstrom/line_buffer.h"
-#include "tester/maelstrom/message_router.h"
-#include "tester/maelstrom/node_command.h"
-#include "tester/model/cluster.h"
-#include "tester/process/node_runner.h"
-#include "tester/process/subprocess.h"
+#include "maelstrom/error_streams.h"
+#include "maelstrom/line_buffer.h"
+#include "maelstrom/message_router.h"
+#include "maelstrom/node_command.h"
+#include "model/cluster.h"
+#include "process/node_runner.h"
+#include "process/subprocess.h"
 
 namespace paxoscope::testing {
 

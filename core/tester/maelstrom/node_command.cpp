@@ -1,4 +1,4 @@
-#include "tester/maelstrom/node_command.h"
+#include "maelstrom/node_command.h"
 
 #include <sys/stat.h>
 #include <unistd.h>
@@ -11,7 +11,7 @@
 #include <system_error>
 
 #include "base/text.h"
-#include "tester/process/subprocess.h"
+#include "process/subprocess.h"
 
 namespace paxoscope::testing {
 namespace {

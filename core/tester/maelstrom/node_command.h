@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "tester/process/node_runner.h"
+#include "process/node_runner.h"
 
 namespace paxoscope::testing {
 

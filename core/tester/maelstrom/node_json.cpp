@@ -1,4 +1,4 @@
-#include "tester/maelstrom/node_json.h"
+#include "maelstrom/node_json.h"
 
 #include <algorithm>
 #include <charconv>
@@ -6,7 +6,7 @@
 #include <cstdlib>
 
 #include "base/text.h"
-#include "tester/process/print_collector.h"
+#include "process/print_collector.h"
 
 namespace paxoscope::testing {
 namespace {

@@ -8,7 +8,7 @@
 
 #include "base/json_parser.h"
 #include "base/types.h"
-#include "tester/model/value.h"
+#include "model/value.h"
 
 namespace paxoscope::testing {
 

@@ -1,4 +1,4 @@
-#include "tester/maelstrom/node_program.h"
+#include "maelstrom/node_program.h"
 
 #include <unistd.h>
 
@@ -9,10 +9,10 @@
 
 #include "base/text.h"
 #include "fuzzing/ordered_jobs.h"
-#include "tester/maelstrom/node_cluster.h"
-#include "tester/maelstrom/node_command.h"
-#include "tester/maelstrom/real_time_runner.h"
-#include "tester/supervisor/virtual_time.h"
+#include "maelstrom/node_cluster.h"
+#include "maelstrom/node_command.h"
+#include "maelstrom/real_time_runner.h"
+#include "supervisor/virtual_time.h"
 
 namespace paxoscope::testing {
 namespace {

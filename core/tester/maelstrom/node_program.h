@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "tester/model/cluster.h"
+#include "model/cluster.h"
 
 namespace paxoscope::testing {
 

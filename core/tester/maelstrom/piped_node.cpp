@@ -1,4 +1,4 @@
-#include "tester/maelstrom/piped_node.h"
+#include "maelstrom/piped_node.h"
 
 #include <fcntl.h>
 #include <sys/ioctl.h>

@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "base/result.h"
-#include "tester/process/node_runner.h"
-#include "tester/process/subprocess.h"
+#include "process/node_runner.h"
+#include "process/subprocess.h"
 
 namespace paxoscope::testing {
 

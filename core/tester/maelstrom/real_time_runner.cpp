@@ -1,4 +1,4 @@
-#include "tester/maelstrom/real_time_runner.h"
+#include "maelstrom/real_time_runner.h"
 
 #include <sys/resource.h>
 

@@ -8,8 +8,8 @@
 #include <memory>
 #include <vector>
 
-#include "tester/maelstrom/piped_node.h"
-#include "tester/process/node_runner.h"
+#include "maelstrom/piped_node.h"
+#include "process/node_runner.h"
 
 namespace paxoscope::testing {
 

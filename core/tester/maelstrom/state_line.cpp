@@ -1,8 +1,8 @@
-#include "tester/maelstrom/state_line.h"
+#include "maelstrom/state_line.h"
 
 #include "base/text.h"
-#include "tester/maelstrom/node_json.h"
-#include "tester/model/body_fields.h"
+#include "maelstrom/node_json.h"
+#include "model/body_fields.h"
 #include "trace/limits.h"
 
 namespace paxoscope::testing {

@@ -9,8 +9,8 @@
 #include <string_view>
 
 #include "base/json_parser.h"
-#include "tester/model/field_names.h"
-#include "tester/model/transcript.h"
+#include "model/field_names.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

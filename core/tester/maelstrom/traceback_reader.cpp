@@ -1,11 +1,11 @@
-#include "tester/maelstrom/traceback_reader.h"
+#include "maelstrom/traceback_reader.h"
 
 #include <algorithm>
 
 #include "base/ascii.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "tester/maelstrom/node_json.h"
+#include "maelstrom/node_json.h"
 
 namespace paxoscope::testing {
 namespace {

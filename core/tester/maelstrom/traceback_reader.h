@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tester/model/transcript.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

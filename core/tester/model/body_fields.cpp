@@ -1,10 +1,10 @@
-#include "tester/model/body_fields.h"
+#include "model/body_fields.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "base/words.h"
-#include "tester/model/node_entries.h"
+#include "model/node_entries.h"
 
 namespace paxoscope::testing {
 

@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "tester/model/field_names.h"
-#include "tester/model/transcript.h"
+#include "model/field_names.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

@@ -1,9 +1,9 @@
-#include "tester/model/clerks.h"
+#include "model/clerks.h"
 
 #include <algorithm>
 
 #include "base/text.h"
-#include "tester/model/rpc_name.h"
+#include "model/rpc_name.h"
 
 namespace paxoscope::testing {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "base/types.h"
-#include "tester/model/value.h"
+#include "model/value.h"
 
 namespace paxoscope::testing {
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "tester/model/transcript.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

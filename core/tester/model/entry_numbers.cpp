@@ -1,4 +1,4 @@
-#include "tester/model/entry_numbers.h"
+#include "model/entry_numbers.h"
 
 #include <algorithm>
 

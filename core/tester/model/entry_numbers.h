@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "tester/model/transcript.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

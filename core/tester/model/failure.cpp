@@ -1,4 +1,4 @@
-#include "tester/model/failure.h"
+#include "model/failure.h"
 
 #include "base/text.h"
 

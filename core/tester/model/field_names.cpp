@@ -1,4 +1,4 @@
-#include "tester/model/field_names.h"
+#include "model/field_names.h"
 
 #include <initializer_list>
 

@@ -1,4 +1,4 @@
-#include "tester/model/node_entries.h"
+#include "model/node_entries.h"
 
 #include <algorithm>
 #include <bit>

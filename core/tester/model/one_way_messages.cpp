@@ -1,8 +1,8 @@
-#include "tester/model/one_way_messages.h"
+#include "model/one_way_messages.h"
 
 #include <algorithm>
 
-#include "tester/model/rpc_name.h"
+#include "model/rpc_name.h"
 
 namespace paxoscope::testing {
 namespace {

@@ -2,8 +2,8 @@
 // is a request or a reply, and what it answers.
 #pragma once
 
-#include "tester/model/body_fields.h"
-#include "tester/model/transcript.h"
+#include "model/body_fields.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

@@ -1,10 +1,10 @@
-#include "tester/model/recognizer.h"
+#include "model/recognizer.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "tester/model/one_way_messages.h"
-#include "tester/model/rpc_name.h"
+#include "model/one_way_messages.h"
+#include "model/rpc_name.h"
 
 namespace paxoscope::testing {
 

@@ -6,10 +6,10 @@
 #include <string_view>
 
 #include "base/result.h"
-#include "tester/model/body_fields.h"
-#include "tester/model/field_names.h"
-#include "tester/model/node_entries.h"
-#include "tester/model/transcript.h"
+#include "model/body_fields.h"
+#include "model/field_names.h"
+#include "model/node_entries.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "tester/model/field_names.h"
+#include "model/field_names.h"
 
 namespace paxoscope::testing {
 

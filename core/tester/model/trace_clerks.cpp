@@ -1,4 +1,4 @@
-#include "tester/model/trace_clerks.h"
+#include "model/trace_clerks.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "tester/model/transcript.h"
+#include "model/transcript.h"
 #include "trace/trace_line.h"
 
 namespace paxoscope::testing {

@@ -1,4 +1,4 @@
-#include "tester/model/trace_clients.h"
+#include "model/trace_clients.h"
 
 #include <string>
 

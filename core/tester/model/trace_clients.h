@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "tester/model/transcript.h"
+#include "model/transcript.h"
 #include "trace/trace_line.h"
 
 namespace paxoscope::testing {

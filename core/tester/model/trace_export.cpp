@@ -1,15 +1,15 @@
-#include "tester/model/trace_export.h"
+#include "model/trace_export.h"
 
 #include <algorithm>
 #include <set>
 #include <utility>
 
 #include "base/text.h"
-#include "tester/model/trace_clerks.h"
-#include "tester/model/trace_clients.h"
-#include "tester/model/trace_messages.h"
-#include "tester/model/trace_states.h"
-#include "tester/model/trace_steps.h"
+#include "model/trace_clerks.h"
+#include "model/trace_clients.h"
+#include "model/trace_messages.h"
+#include "model/trace_states.h"
+#include "model/trace_steps.h"
 #include "trace/trace_writer.h"
 
 namespace paxoscope::testing {

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <string>
 
-#include "tester/model/failure.h"
-#include "tester/model/transcript.h"
+#include "model/failure.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

@@ -1,4 +1,4 @@
-#include "tester/model/trace_logs.h"
+#include "model/trace_logs.h"
 
 #include <algorithm>
 #include <iterator>

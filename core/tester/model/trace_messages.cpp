@@ -1,11 +1,11 @@
-#include "tester/model/trace_messages.h"
+#include "model/trace_messages.h"
 
 #include <algorithm>
 #include <string>
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "tester/model/trace_states.h"
+#include "model/trace_states.h"
 #include "trace/line_decoder.h"
 #include "view/message_text.h"
 

@@ -1,8 +1,8 @@
 // Turns a message of the program under test into a trace's `send` line.
 #pragma once
 
-#include "tester/model/trace_logs.h"
-#include "tester/model/transcript.h"
+#include "model/trace_logs.h"
+#include "model/transcript.h"
 #include "trace/trace_line.h"
 
 namespace paxoscope::testing {

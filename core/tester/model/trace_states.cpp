@@ -1,4 +1,4 @@
-#include "tester/model/trace_states.h"
+#include "model/trace_states.h"
 
 #include <algorithm>
 #include <string>

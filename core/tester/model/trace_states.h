@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "tester/model/trace_logs.h"
-#include "tester/model/transcript.h"
+#include "model/trace_logs.h"
+#include "model/transcript.h"
 #include "trace/trace_line.h"
 
 namespace paxoscope::testing {

@@ -1,4 +1,4 @@
-#include "tester/model/trace_steps.h"
+#include "model/trace_steps.h"
 
 #include <algorithm>
 #include <utility>

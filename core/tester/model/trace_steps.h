@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "tester/model/failure.h"
-#include "tester/model/transcript.h"
+#include "model/failure.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

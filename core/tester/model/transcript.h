@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "base/types.h"
-#include "tester/model/clerks.h"
-#include "tester/model/value.h"
+#include "model/clerks.h"
+#include "model/value.h"
 
 namespace paxoscope::testing {
 

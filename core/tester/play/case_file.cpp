@@ -1,11 +1,11 @@
-#include "tester/play/case_file.h"
+#include "play/case_file.h"
 
 #include <span>
 
 #include "base/text.h"
 #include "base/toml_writer.h"
 #include "base/words.h"
-#include "tester/play/schedules.h"
+#include "play/schedules.h"
 #include "world/toml_reader.h"
 
 namespace paxoscope::testing {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "tester/play/test_case.h"
+#include "play/test_case.h"
 
 namespace paxoscope::testing {
 

@@ -1,4 +1,4 @@
-#include "tester/play/clerk_pool.h"
+#include "play/clerk_pool.h"
 
 #include <algorithm>
 #include <utility>

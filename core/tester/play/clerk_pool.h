@@ -8,10 +8,10 @@
 #include <set>
 #include <vector>
 
-#include "tester/model/cluster.h"
-#include "tester/play/cluster_status.h"
-#include "tester/play/network.h"
-#include "tester/play/test_case.h"
+#include "model/cluster.h"
+#include "play/cluster_status.h"
+#include "play/network.h"
+#include "play/test_case.h"
 
 namespace paxoscope::testing {
 

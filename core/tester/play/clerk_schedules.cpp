@@ -1,4 +1,4 @@
-#include "tester/play/clerk_schedules.h"
+#include "play/clerk_schedules.h"
 
 #include <memory>
 #include <utility>

@@ -1,7 +1,7 @@
 // The aimed schedules of the key/value lab.
 #pragma once
 
-#include "tester/play/schedule_steps.h"
+#include "play/schedule_steps.h"
 
 namespace paxoscope::testing {
 

@@ -1,9 +1,9 @@
 // make_clerk_workload() of workload.h.
 #include <algorithm>
 
-#include "tester/checks/endings.h"
-#include "tester/play/clerk_schedules.h"
-#include "tester/play/workload.h"
+#include "checks/endings.h"
+#include "play/clerk_schedules.h"
+#include "play/workload.h"
 
 namespace paxoscope::testing {
 namespace {

@@ -1,4 +1,4 @@
-#include "tester/play/client_pool.h"
+#include "play/client_pool.h"
 
 #include <algorithm>
 

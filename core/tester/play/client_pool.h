@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "tester/model/transcript.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

@@ -3,8 +3,8 @@
 #include <array>
 #include <vector>
 
-#include "tester/checks/endings.h"
-#include "tester/play/workload.h"
+#include "checks/endings.h"
+#include "play/workload.h"
 
 namespace paxoscope::testing {
 namespace {

@@ -1,9 +1,9 @@
-#include "tester/play/cluster_status.h"
+#include "play/cluster_status.h"
 
 #include <algorithm>
 #include <functional>
 
-#include "tester/model/recognizer.h"
+#include "model/recognizer.h"
 
 namespace paxoscope::testing {
 

@@ -1,4 +1,4 @@
-#include "tester/play/election_timeout.h"
+#include "play/election_timeout.h"
 
 #include <algorithm>
 #include <array>

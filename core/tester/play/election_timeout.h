@@ -1,7 +1,7 @@
 // Measures the election timeout of the program under test.
 #pragma once
 
-#include "tester/play/player.h"
+#include "play/player.h"
 
 namespace paxoscope::testing {
 

@@ -1,4 +1,4 @@
-#include "tester/play/network.h"
+#include "play/network.h"
 
 #include <algorithm>
 #include <optional>

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "tester/play/test_case.h"
+#include "play/test_case.h"
 
 namespace paxoscope::testing {
 

@@ -1,4 +1,4 @@
-#include "tester/play/node_schedules.h"
+#include "play/node_schedules.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // The schedules that only Maelstrom nodes get. schedules.cpp lists them with the others.
 #pragma once
 
-#include "tester/play/schedule_steps.h"
+#include "play/schedule_steps.h"
 
 namespace paxoscope::testing::steps {
 

@@ -1,12 +1,12 @@
-#include "tester/play/player.h"
+#include "play/player.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "base/text.h"
-#include "tester/checks/endings.h"
-#include "tester/play/schedule_runner.h"
-#include "tester/play/workload.h"
+#include "checks/endings.h"
+#include "play/schedule_runner.h"
+#include "play/workload.h"
 #include "view/observation.h"
 
 namespace paxoscope::testing {

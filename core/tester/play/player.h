@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "tester/checks/checks.h"
-#include "tester/model/cluster.h"
-#include "tester/model/failure.h"
-#include "tester/model/recognizer.h"
-#include "tester/play/test_case.h"
+#include "checks/checks.h"
+#include "model/cluster.h"
+#include "model/failure.h"
+#include "model/recognizer.h"
+#include "play/test_case.h"
 
 namespace paxoscope::testing {
 

@@ -1,4 +1,4 @@
-#include "tester/play/schedule_runner.h"
+#include "play/schedule_runner.h"
 
 namespace paxoscope::testing {
 namespace {

@@ -4,7 +4,7 @@
 #include <memory>
 #include <vector>
 
-#include "tester/play/schedules.h"
+#include "play/schedules.h"
 
 namespace paxoscope::testing {
 

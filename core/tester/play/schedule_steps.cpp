@@ -1,4 +1,4 @@
-#include "tester/play/schedule_steps.h"
+#include "play/schedule_steps.h"
 
 namespace paxoscope::testing::steps {
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "tester/play/strike.h"
+#include "play/strike.h"
 
 namespace paxoscope::testing::steps {
 

@@ -1,8 +1,8 @@
-#include "tester/play/schedules.h"
+#include "play/schedules.h"
 
-#include "tester/play/clerk_schedules.h"
-#include "tester/play/node_schedules.h"
-#include "tester/play/schedule_steps.h"
+#include "play/clerk_schedules.h"
+#include "play/node_schedules.h"
+#include "play/schedule_steps.h"
 
 namespace paxoscope::testing {
 namespace {

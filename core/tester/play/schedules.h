@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "tester/play/strike.h"
-#include "tester/play/test_case.h"
+#include "play/strike.h"
+#include "play/test_case.h"
 
 namespace paxoscope::testing {
 

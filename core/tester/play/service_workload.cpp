@@ -1,6 +1,6 @@
 // make_service_workload() of workload.h.
-#include "tester/checks/endings.h"
-#include "tester/play/workload.h"
+#include "checks/endings.h"
+#include "play/workload.h"
 
 namespace paxoscope::testing {
 namespace {

@@ -1,4 +1,4 @@
-#include "tester/play/shrinker.h"
+#include "play/shrinker.h"
 
 #include <algorithm>
 #include <tuple>

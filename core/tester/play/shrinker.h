@@ -4,7 +4,7 @@
 #include <functional>
 #include <vector>
 
-#include "tester/play/player.h"
+#include "play/player.h"
 
 namespace paxoscope::testing {
 

@@ -1,4 +1,4 @@
-#include "tester/play/strike.h"
+#include "play/strike.h"
 
 #include <utility>
 

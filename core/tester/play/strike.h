@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "base/rng.h"
-#include "tester/play/testbed.h"
+#include "play/testbed.h"
 
 namespace paxoscope::testing {
 

@@ -1,4 +1,4 @@
-#include "tester/play/test_case.h"
+#include "play/test_case.h"
 
 #include <algorithm>
 #include <initializer_list>
@@ -6,7 +6,7 @@
 #include "base/hash.h"
 #include "base/rng.h"
 #include "base/text.h"
-#include "tester/play/schedules.h"
+#include "play/schedules.h"
 
 namespace paxoscope::testing {
 namespace {

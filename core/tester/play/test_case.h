@@ -9,7 +9,7 @@
 
 #include "base/result.h"
 #include "base/types.h"
-#include "tester/model/transcript.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

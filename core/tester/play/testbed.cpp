@@ -1,4 +1,4 @@
-#include "tester/play/testbed.h"
+#include "play/testbed.h"
 
 #include "base/assert.h"
 

@@ -8,13 +8,13 @@
 #include <utility>
 #include <vector>
 
-#include "tester/model/cluster.h"
-#include "tester/model/entry_numbers.h"
-#include "tester/model/recognizer.h"
-#include "tester/play/clerk_pool.h"
-#include "tester/play/client_pool.h"
-#include "tester/play/cluster_status.h"
-#include "tester/play/network.h"
+#include "model/cluster.h"
+#include "model/entry_numbers.h"
+#include "model/recognizer.h"
+#include "play/clerk_pool.h"
+#include "play/client_pool.h"
+#include "play/cluster_status.h"
+#include "play/network.h"
 
 namespace paxoscope::testing {
 

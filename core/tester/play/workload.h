@@ -4,8 +4,8 @@
 #include <memory>
 
 #include "base/rng.h"
-#include "tester/model/failure.h"
-#include "tester/play/testbed.h"
+#include "model/failure.h"
+#include "play/testbed.h"
 
 namespace paxoscope::testing {
 

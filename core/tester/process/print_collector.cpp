@@ -1,4 +1,4 @@
-#include "tester/process/print_collector.h"
+#include "process/print_collector.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "tester/process/process_usage.h"
+#include "process/process_usage.h"
 
 #include <dirent.h>
 #include <fcntl.h>

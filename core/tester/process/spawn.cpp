@@ -1,4 +1,4 @@
-#include "tester/process/spawn.h"
+#include "process/spawn.h"
 
 #include <fcntl.h>
 #include <spawn.h>

@@ -16,8 +16,8 @@
 #include <vector>
 
 #include "base/result.h"
-#include "tester/process/process_usage.h"
-#include "tester/process/spawn.h"
+#include "process/process_usage.h"
+#include "process/spawn.h"
 
 namespace paxoscope::testing {
 

@@ -1,4 +1,4 @@
-#include "tester/process/watchdog.h"
+#include "process/watchdog.h"
 
 namespace paxoscope::testing {
 namespace {

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "tester/model/transcript.h"
-#include "tester/process/subprocess.h"
+#include "model/transcript.h"
+#include "process/subprocess.h"
 
 namespace paxoscope::testing {
 

@@ -1,4 +1,4 @@
-#include "tester/session/case_store.h"
+#include "session/case_store.h"
 
 #include <algorithm>
 #include <cerrno>

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "tester/play/case_file.h"
+#include "play/case_file.h"
 
 namespace paxoscope::testing {
 

@@ -1,6 +1,6 @@
-#include "tester/session/failure_survey.h"
+#include "session/failure_survey.h"
 
-#include "tester/play/shrinker.h"
+#include "play/shrinker.h"
 
 namespace paxoscope::testing {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "tester/play/player.h"
+#include "play/player.h"
 
 namespace paxoscope::testing {
 

@@ -1,7 +1,7 @@
-#include "tester/session/test_results.h"
+#include "session/test_results.h"
 
 #include "base/quantity.h"
-#include "tester/session/case_store.h"
+#include "session/case_store.h"
 
 namespace paxoscope::testing {
 namespace {

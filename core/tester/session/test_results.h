@@ -9,8 +9,8 @@
 #include <string_view>
 
 #include "base/hash.h"
-#include "tester/play/player.h"
-#include "tester/session/failure_survey.h"
+#include "play/player.h"
+#include "session/failure_survey.h"
 
 namespace paxoscope::testing {
 

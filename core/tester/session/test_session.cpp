@@ -1,4 +1,4 @@
-#include "tester/session/test_session.h"
+#include "session/test_session.h"
 
 #include <algorithm>
 #include <tuple>
@@ -6,9 +6,9 @@
 
 #include "base/text.h"
 #include "fuzzing/ordered_jobs.h"
-#include "tester/model/trace_export.h"
-#include "tester/process/process_usage.h"
-#include "tester/session/case_store.h"
+#include "model/trace_export.h"
+#include "process/process_usage.h"
+#include "session/case_store.h"
 
 namespace paxoscope::testing {
 namespace {

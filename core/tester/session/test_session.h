@@ -10,11 +10,11 @@
 #include <vector>
 
 #include "node/platform/output_file.h"
-#include "tester/play/case_file.h"
-#include "tester/play/shrinker.h"
-#include "tester/session/test_results.h"
-#include "tester/session/tested_program.h"
-#include "tester/session/time_budget.h"
+#include "play/case_file.h"
+#include "play/shrinker.h"
+#include "session/test_results.h"
+#include "session/tested_program.h"
+#include "session/time_budget.h"
 
 namespace paxoscope::testing {
 

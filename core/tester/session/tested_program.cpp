@@ -1,12 +1,12 @@
-#include "tester/session/tested_program.h"
+#include "session/tested_program.h"
 
 #include <utility>
 
 #include "base/text.h"
-#include "tester/go/go_program.h"
-#include "tester/maelstrom/node_program.h"
-#include "tester/process/architecture.h"
-#include "tester/session/case_store.h"
+#include "go/go_program.h"
+#include "maelstrom/node_program.h"
+#include "process/architecture.h"
+#include "session/case_store.h"
 
 namespace paxoscope::testing {
 namespace {

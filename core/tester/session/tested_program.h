@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "tester/model/cluster.h"
-#include "tester/play/case_file.h"
-#include "tester/play/test_case.h"
-#include "tester/session/session_options.h"
+#include "model/cluster.h"
+#include "play/case_file.h"
+#include "play/test_case.h"
+#include "session/session_options.h"
 
 namespace paxoscope::testing {
 

@@ -1,9 +1,9 @@
-#include "tester/session/time_budget.h"
+#include "session/time_budget.h"
 
 #include <algorithm>
 #include <system_error>
 
-#include "tester/process/subprocess.h"
+#include "process/subprocess.h"
 
 namespace paxoscope::testing {
 namespace {

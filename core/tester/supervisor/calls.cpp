@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -11,7 +11,7 @@
 #include <cstddef>
 
 #include "base/assert.h"
-#include "tester/supervisor/calls.h"
+#include "supervisor/calls.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "tester/supervisor/node_state.h"
+#include "supervisor/node_state.h"
 
 namespace paxoscope::testing::supervisor {
 

@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -10,7 +10,7 @@
 #include <cstddef>
 #include <string>
 
-#include "tester/supervisor/core_claim.h"
+#include "supervisor/core_claim.h"
 
 namespace paxoscope::testing::supervisor {
 

@@ -3,7 +3,7 @@
 
 #include <sched.h>
 
-#include "tester/process/subprocess.h"
+#include "process/subprocess.h"
 
 namespace paxoscope::testing::supervisor {
 

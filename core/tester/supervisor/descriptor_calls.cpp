@@ -1,5 +1,5 @@
 // Reading, writing, closing and locking descriptors.
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -14,9 +14,9 @@
 #include <cerrno>
 #include <climits>
 
-#include "tester/supervisor/calls.h"
-#include "tester/supervisor/lifecycle.h"
-#include "tester/supervisor/waits.h"
+#include "supervisor/calls.h"
+#include "supervisor/lifecycle.h"
+#include "supervisor/waits.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -9,8 +9,8 @@
 #include <cstring>
 #include <vector>
 
-#include "tester/process/subprocess.h"
-#include "tester/supervisor/elf_symbols.h"
+#include "process/subprocess.h"
+#include "supervisor/elf_symbols.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -10,7 +10,7 @@
 #include <cerrno>
 #include <csignal>
 
-#include "tester/supervisor/fatal_calls.h"
+#include "supervisor/fatal_calls.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

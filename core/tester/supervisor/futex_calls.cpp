@@ -1,5 +1,5 @@
 // Futexes, on which locks, condition variables and joins are built.
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -9,8 +9,8 @@
 #include <algorithm>
 #include <cerrno>
 
-#include "tester/supervisor/calls.h"
-#include "tester/supervisor/waits.h"
+#include "supervisor/calls.h"
+#include "supervisor/waits.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

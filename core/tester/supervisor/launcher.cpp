@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -16,10 +16,10 @@
 #include <new>
 #include <system_error>
 
-#include "tester/process/spawn.h"
-#include "tester/supervisor/calls.h"
-#include "tester/supervisor/launcher.h"
-#include "tester/supervisor/step_aborted.h"
+#include "process/spawn.h"
+#include "supervisor/calls.h"
+#include "supervisor/launcher.h"
+#include "supervisor/step_aborted.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

@@ -4,8 +4,8 @@
 #include <array>
 
 #include "base/result.h"
-#include "tester/process/node_runner.h"
-#include "tester/supervisor/tracee.h"
+#include "process/node_runner.h"
+#include "supervisor/tracee.h"
 
 namespace paxoscope::testing::supervisor {
 

@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -13,11 +13,11 @@
 #include <vector>
 
 #include "base/assert.h"
-#include "tester/process/process_usage.h"
-#include "tester/supervisor/lifecycle.h"
-#include "tester/supervisor/signals.h"
-#include "tester/supervisor/step_aborted.h"
-#include "tester/supervisor/waits.h"
+#include "process/process_usage.h"
+#include "supervisor/lifecycle.h"
+#include "supervisor/signals.h"
+#include "supervisor/step_aborted.h"
+#include "supervisor/waits.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

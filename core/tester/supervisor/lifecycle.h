@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "tester/supervisor/node_state.h"
+#include "supervisor/node_state.h"
 
 namespace paxoscope::testing::supervisor {
 

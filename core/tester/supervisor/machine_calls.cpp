@@ -1,5 +1,5 @@
 // What a node learns about its machine: random numbers, processors and statistics.
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -15,10 +15,10 @@
 #include <cerrno>
 #include <string_view>
 
-#include "tester/supervisor/calls.h"
-#include "tester/supervisor/elf_symbols.h"
-#include "tester/supervisor/lifecycle.h"
-#include "tester/supervisor/waits.h"
+#include "supervisor/calls.h"
+#include "supervisor/elf_symbols.h"
+#include "supervisor/lifecycle.h"
+#include "supervisor/waits.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

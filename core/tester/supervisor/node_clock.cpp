@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -11,8 +11,8 @@
 #include <new>
 #include <string>
 
-#include "tester/supervisor/node_clock.h"
-#include "tester/supervisor/proc_files.h"
+#include "supervisor/node_clock.h"
+#include "supervisor/proc_files.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

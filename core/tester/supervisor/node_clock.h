@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <optional>
 
-#include "tester/process/subprocess.h"
-#include "tester/supervisor/nanos.h"
-#include "tester/supervisor/tracee.h"
-#include "tester/supervisor/vdso_image.h"
+#include "process/subprocess.h"
+#include "supervisor/nanos.h"
+#include "supervisor/tracee.h"
+#include "supervisor/vdso_image.h"
 
 namespace paxoscope::testing::supervisor {
 

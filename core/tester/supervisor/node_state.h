@@ -7,11 +7,11 @@
 #include <utility>
 #include <vector>
 
-#include "tester/supervisor/node_clock.h"
-#include "tester/supervisor/node_streams.h"
-#include "tester/supervisor/scheduler.h"
-#include "tester/supervisor/tasks.h"
-#include "tester/supervisor/timer_table.h"
+#include "supervisor/node_clock.h"
+#include "supervisor/node_streams.h"
+#include "supervisor/scheduler.h"
+#include "supervisor/tasks.h"
+#include "supervisor/timer_table.h"
 
 namespace paxoscope::testing::supervisor {
 

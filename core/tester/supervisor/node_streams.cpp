@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "tester/supervisor/node_streams.h"
+#include "supervisor/node_streams.h"
 
 namespace paxoscope::testing::supervisor {
 

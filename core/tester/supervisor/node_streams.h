@@ -9,8 +9,8 @@
 #include <string>
 #include <string_view>
 
-#include "tester/process/node_runner.h"
-#include "tester/process/subprocess.h"
+#include "process/node_runner.h"
+#include "process/subprocess.h"
 
 namespace paxoscope::testing::supervisor {
 

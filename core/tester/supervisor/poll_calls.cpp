@@ -1,5 +1,5 @@
 // poll, select and epoll. Each is tried with a timeout of zero, at first and after every relevant event.
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -12,8 +12,8 @@
 #include <cerrno>
 #include <vector>
 
-#include "tester/supervisor/calls.h"
-#include "tester/supervisor/waits.h"
+#include "supervisor/calls.h"
+#include "supervisor/waits.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -7,7 +7,7 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "tester/supervisor/proc_files.h"
+#include "supervisor/proc_files.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "tester/process/process_usage.h"
+#include "process/process_usage.h"
 
 namespace paxoscope::testing::supervisor {
 

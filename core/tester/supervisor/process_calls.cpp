@@ -1,5 +1,5 @@
 // Creating threads and processes, waiting for them, and their IDs.
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -10,11 +10,11 @@
 
 #include <cerrno>
 
-#include "tester/supervisor/calls.h"
-#include "tester/supervisor/lifecycle.h"
-#include "tester/supervisor/signals.h"
-#include "tester/supervisor/step_aborted.h"
-#include "tester/supervisor/waits.h"
+#include "supervisor/calls.h"
+#include "supervisor/lifecycle.h"
+#include "supervisor/signals.h"
+#include "supervisor/step_aborted.h"
+#include "supervisor/waits.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

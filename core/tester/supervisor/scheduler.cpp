@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "tester/supervisor/scheduler.h"
+#include "supervisor/scheduler.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

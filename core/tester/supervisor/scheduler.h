@@ -5,7 +5,7 @@
 #include <functional>
 #include <vector>
 
-#include "tester/supervisor/tasks.h"
+#include "supervisor/tasks.h"
 
 namespace paxoscope::testing::supervisor {
 

@@ -1,5 +1,5 @@
 // Sending signals and waiting for them. A node can signal only its own processes.
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -8,9 +8,9 @@
 
 #include <cerrno>
 
-#include "tester/supervisor/calls.h"
-#include "tester/supervisor/signals.h"
-#include "tester/supervisor/waits.h"
+#include "supervisor/calls.h"
+#include "supervisor/signals.h"
+#include "supervisor/waits.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

@@ -1,10 +1,10 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
 #include <array>
 
-#include "tester/supervisor/signals.h"
+#include "supervisor/signals.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

@@ -1,7 +1,7 @@
 // Signals stay with the kernel. The supervisor only finds out which waiting thread they interrupt.
 #pragma once
 
-#include "tester/supervisor/node_state.h"
+#include "supervisor/node_state.h"
 
 namespace paxoscope::testing::supervisor {
 

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "base/result.h"
-#include "tester/process/node_runner.h"
+#include "process/node_runner.h"
 
 namespace paxoscope::testing::supervisor {
 

@@ -1,11 +1,11 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
 #include <string>
 
-#include "tester/supervisor/step_limits.h"
-#include "tester/supervisor/tick_timer.h"
+#include "supervisor/step_limits.h"
+#include "supervisor/tick_timer.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

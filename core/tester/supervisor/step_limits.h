@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "tester/process/node_runner.h"
-#include "tester/process/process_usage.h"
+#include "process/node_runner.h"
+#include "process/process_usage.h"
 
 namespace paxoscope::testing::supervisor {
 

@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -8,10 +8,10 @@
 
 #include <cerrno>
 
-#include "tester/supervisor/proc_files.h"
-#include "tester/supervisor/step_aborted.h"
-#include "tester/supervisor/stops.h"
-#include "tester/supervisor/tick_timer.h"
+#include "supervisor/proc_files.h"
+#include "supervisor/step_aborted.h"
+#include "supervisor/stops.h"
+#include "supervisor/tick_timer.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "tester/supervisor/tasks.h"
+#include "supervisor/tasks.h"
 
 namespace paxoscope::testing::supervisor {
 

@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "base/rng.h"
-#include "tester/supervisor/nanos.h"
-#include "tester/supervisor/node_streams.h"
-#include "tester/supervisor/proc_files.h"
-#include "tester/supervisor/tracee.h"
+#include "supervisor/nanos.h"
+#include "supervisor/node_streams.h"
+#include "supervisor/proc_files.h"
+#include "supervisor/tracee.h"
 
 namespace paxoscope::testing::supervisor {
 

@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -6,8 +6,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "tester/supervisor/nanos.h"
-#include "tester/supervisor/tick_timer.h"
+#include "supervisor/nanos.h"
+#include "supervisor/tick_timer.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

@@ -1,5 +1,5 @@
 // Reading clocks, sleeping and yielding.
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -7,8 +7,8 @@
 
 #include <cerrno>
 
-#include "tester/supervisor/calls.h"
-#include "tester/supervisor/waits.h"
+#include "supervisor/calls.h"
+#include "supervisor/waits.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

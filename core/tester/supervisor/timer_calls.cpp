@@ -1,5 +1,5 @@
 // alarm(), interval timers, POSIX timers and timerfds. A timerfd is really an eventfd, which reads the same.
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -12,9 +12,9 @@
 #include <cerrno>
 #include <cstring>
 
-#include "tester/supervisor/calls.h"
-#include "tester/supervisor/signals.h"
-#include "tester/supervisor/tick_timer.h"
+#include "supervisor/calls.h"
+#include "supervisor/signals.h"
+#include "supervisor/tick_timer.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

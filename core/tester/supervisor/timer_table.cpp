@@ -1,10 +1,10 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
 #include <algorithm>
 
-#include "tester/supervisor/timer_table.h"
+#include "supervisor/timer_table.h"
 
 namespace paxoscope::testing::supervisor {
 

@@ -6,8 +6,8 @@
 #include <optional>
 #include <tuple>
 
-#include "tester/supervisor/nanos.h"
-#include "tester/supervisor/tasks.h"
+#include "supervisor/nanos.h"
+#include "supervisor/tasks.h"
 
 namespace paxoscope::testing::supervisor {
 

@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "tester/supervisor/step_aborted.h"
-#include "tester/supervisor/tracee.h"
+#include "supervisor/step_aborted.h"
+#include "supervisor/tracee.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

@@ -10,8 +10,8 @@
 #include <functional>
 #include <optional>
 
-#include "tester/supervisor/stops.h"
-#include "tester/supervisor/tracee_memory.h"
+#include "supervisor/stops.h"
+#include "supervisor/tracee_memory.h"
 
 namespace paxoscope::testing::supervisor {
 

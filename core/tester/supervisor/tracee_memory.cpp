@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <cstring>
 
-#include "tester/supervisor/tracee_memory.h"
+#include "supervisor/tracee_memory.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -8,7 +8,7 @@
 #include <cstring>
 #include <string_view>
 
-#include "tester/supervisor/vdso_image.h"
+#include "supervisor/vdso_image.h"
 
 // The three functions, 128 bytes apart. They are copied to the middle of the page, and never run here.
 asm(R"(

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "tester/supervisor/nanos.h"
+#include "supervisor/nanos.h"
 
 namespace paxoscope::testing::supervisor {
 

@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -10,14 +10,14 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "tester/supervisor/calls.h"
-#include "tester/supervisor/launcher.h"
-#include "tester/supervisor/lifecycle.h"
-#include "tester/supervisor/signals.h"
-#include "tester/supervisor/step_aborted.h"
-#include "tester/supervisor/tick_timer.h"
-#include "tester/supervisor/virtual_node.h"
-#include "tester/supervisor/waits.h"
+#include "supervisor/calls.h"
+#include "supervisor/launcher.h"
+#include "supervisor/lifecycle.h"
+#include "supervisor/signals.h"
+#include "supervisor/step_aborted.h"
+#include "supervisor/tick_timer.h"
+#include "supervisor/virtual_node.h"
+#include "supervisor/waits.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

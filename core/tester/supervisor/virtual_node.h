@@ -4,10 +4,10 @@
 #include <optional>
 #include <string_view>
 
-#include "tester/process/node_runner.h"
-#include "tester/supervisor/node_state.h"
-#include "tester/supervisor/step_limits.h"
-#include "tester/supervisor/stops.h"
+#include "process/node_runner.h"
+#include "supervisor/node_state.h"
+#include "supervisor/step_limits.h"
+#include "supervisor/stops.h"
 
 namespace paxoscope::testing::supervisor {
 

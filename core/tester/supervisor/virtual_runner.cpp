@@ -1,4 +1,4 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
@@ -7,7 +7,7 @@
 
 #include "base/assert.h"
 #include "base/rng.h"
-#include "tester/supervisor/virtual_runner.h"
+#include "supervisor/virtual_runner.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

@@ -5,10 +5,10 @@
 #include <memory>
 #include <vector>
 
-#include "tester/process/node_runner.h"
-#include "tester/supervisor/core_claim.h"
-#include "tester/supervisor/tick_timer.h"
-#include "tester/supervisor/virtual_node.h"
+#include "process/node_runner.h"
+#include "supervisor/core_claim.h"
+#include "supervisor/tick_timer.h"
+#include "supervisor/virtual_node.h"
 
 namespace paxoscope::testing::supervisor {
 

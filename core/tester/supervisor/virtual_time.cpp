@@ -1,12 +1,12 @@
-#include "tester/supervisor/virtual_time.h"
+#include "supervisor/virtual_time.h"
 
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 #include "base/text.h"
-#include "tester/supervisor/fatal_calls.h"
-#include "tester/supervisor/step_aborted.h"
-#include "tester/supervisor/virtual_runner.h"
+#include "supervisor/fatal_calls.h"
+#include "supervisor/step_aborted.h"
+#include "supervisor/virtual_runner.h"
 #endif
 
 namespace paxoscope::testing {

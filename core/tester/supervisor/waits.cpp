@@ -1,11 +1,11 @@
-#include "tester/supervisor/platform.h"
+#include "supervisor/platform.h"
 
 #if PAXOSCOPE_HAS_SUPERVISOR
 
 #include <algorithm>
 
 #include "base/assert.h"
-#include "tester/supervisor/waits.h"
+#include "supervisor/waits.h"
 
 namespace paxoscope::testing::supervisor {
 namespace {

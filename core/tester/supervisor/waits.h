@@ -1,7 +1,7 @@
 // The rules by which threads wait, and by which those that never wait are made to.
 #pragma once
 
-#include "tester/supervisor/node_state.h"
+#include "supervisor/node_state.h"
 
 namespace paxoscope::testing::supervisor {
 

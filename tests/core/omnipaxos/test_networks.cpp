@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/analysis/atlas/networks.h"
+#include "analysis/atlas/networks.h"
 #include "swarm/availability_drills.h"
 #include "swarm/swarm_faults.h"
 #include "tests/core/drill_bench.h"

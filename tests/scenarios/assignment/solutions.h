@@ -7,9 +7,9 @@
 #include <map>
 #include <sstream>
 
-#include "scenarios/teaching/assignment/hand_in.h"
-#include "scenarios/teaching/assignment/ready_made.h"
-#include "scenarios/teaching/assignment/referee.h"
+#include "assignment/hand_in.h"
+#include "assignment/ready_made.h"
+#include "assignment/referee.h"
 #include "tests/required.h"
 #include "world/world.h"
 

@@ -1,5 +1,5 @@
 // Class lists: the forms in which they are saved, and the one row that each student gets.
-#include "scenarios/teaching/assignment/class_results.h"
+#include "assignment/class_results.h"
 #include "tests/scenarios/assignment/solutions.h"
 #include "tests/scenarios/calling.h"
 #include "tests/text.h"

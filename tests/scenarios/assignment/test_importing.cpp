@@ -1,7 +1,7 @@
 // Importing codes from e-mails, exports and LMS downloads: every row and file is accounted for.
 #include <regex>
 
-#include "scenarios/teaching/assignment/markbook.h"
+#include "assignment/markbook.h"
 #include "tests/scenarios/assignment/solutions.h"
 #include "tests/scenarios/calling.h"
 #include "tests/text.h"

@@ -1,8 +1,8 @@
 // Initial logs keep their meaning in an assignment's link.
 #include <doctest/doctest.h>
 
+#include "assignment/log_lines.h"
 #include "base/text.h"
-#include "scenarios/teaching/assignment/log_lines.h"
 #include "tests/scenarios/assignment/solutions.h"
 
 namespace paxoscope::assignment::log_lines_test {

@@ -1,9 +1,9 @@
 // Marking hand-in codes, including damaged and dishonest ones.
+#include "assignment/attempt.h"
+#include "assignment/goal.h"
+#include "assignment/markbook.h"
+#include "engine/run/pending.h"
 #include "protocols.h"
-#include "scenarios/engine/run/pending.h"
-#include "scenarios/teaching/assignment/attempt.h"
-#include "scenarios/teaching/assignment/goal.h"
-#include "scenarios/teaching/assignment/markbook.h"
 #include "tests/scenarios/assignment/solutions.h"
 #include "tests/scenarios/calling.h"
 #include "tests/text.h"

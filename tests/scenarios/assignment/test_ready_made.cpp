@@ -1,9 +1,9 @@
 // The ready-made tasks, their variants, and a student's attempt at one.
 #include <set>
 
-#include "check/log_feasibility.h"
-#include "scenarios/engine/run/pending.h"
-#include "scenarios/teaching/assignment/attempt.h"
+#include "assignment/attempt.h"
+#include "engine/run/pending.h"
+#include "feasibility/log_feasibility.h"
 #include "tests/scenarios/assignment/solutions.h"
 
 namespace paxoscope::assignment::test_ready_made {

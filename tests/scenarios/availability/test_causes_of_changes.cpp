@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "scenarios/analysis/causes/entry_journey.h"
-#include "scenarios/analysis/causes/leader_text.h"
+#include "analysis/causes/entry_journey.h"
+#include "analysis/causes/leader_text.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 
 namespace paxoscope::test_causes_of_changes {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/analysis/availability/progress_text.h"
+#include "analysis/availability/progress_text.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 
 namespace paxoscope::test_own_configurations {

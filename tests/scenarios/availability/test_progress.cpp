@@ -5,9 +5,9 @@
 #include <array>
 #include <map>
 
+#include "analysis/atlas/atlas.h"
+#include "analysis/availability/progress_text.h"
 #include "kinds/kinds.h"
-#include "scenarios/analysis/atlas/atlas.h"
-#include "scenarios/analysis/availability/progress_text.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 
 namespace paxoscope::test_progress {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/analysis/availability/progress_text.h"
+#include "analysis/availability/progress_text.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 
 namespace paxoscope::test_random_stalls {

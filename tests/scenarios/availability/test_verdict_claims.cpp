@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "analysis/availability/progress_check.h"
+#include "analysis/availability/repair_search.h"
 #include "kinds/kinds.h"
-#include "scenarios/analysis/availability/progress_check.h"
-#include "scenarios/analysis/availability/repair_search.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 
 namespace paxoscope::test_verdict_claims {

@@ -1,7 +1,7 @@
 // Scenario files: the [byzantine] table, scripts with liars, claims and warnings.
-#include "scenarios/engine/file/setup_edit.h"
-#include "scenarios/engine/file/warnings.h"
-#include "scenarios/engine/file/writer.h"
+#include "engine/file/setup_edit.h"
+#include "engine/file/warnings.h"
+#include "engine/file/writer.h"
 #include "tests/scenarios/byzantine/played_run.h"
 
 namespace paxoscope::byzantine_tests {

@@ -1,10 +1,10 @@
 // Runs with liars, twins and signing clients, exported and read back.
 #include <sstream>
 
-#include "scenarios/engine/export/diagrams.h"
-#include "scenarios/engine/export/etcd_trace.h"
-#include "scenarios/engine/export/trace.h"
-#include "scenarios/engine/recording/live_trace.h"
+#include "engine/export/diagrams.h"
+#include "engine/export/etcd_trace.h"
+#include "engine/export/trace.h"
+#include "engine/recording/live_trace.h"
 #include "tests/scenarios/byzantine/played_run.h"
 #include "tests/scenarios/recording/traces.h"
 #include "view/lookup.h"

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "base/text.h"
-#include "scenarios/teaching/exam/exam.h"
+#include "exam/exam.h"
 #include "tests/scenarios/clocks/event_graph.h"
 
 namespace paxoscope::clock_tests {

@@ -1,8 +1,8 @@
 // Logical clocks, measured failure detectors, and the claims and questions about them.
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/engine/run/analysis/logical_clocks.h"
-#include "scenarios/engine/run/journal_text.h"
-#include "scenarios/teaching/exam/timeline_questions.h"
+#include "engine/file/writer.h"
+#include "engine/run/journal_text.h"
+#include "engine/run/properties/logical_clocks.h"
+#include "exam/timeline_questions.h"
 #include "tests/scenarios/byzantine/played_run.h"
 #include "tests/scenarios/clocks/second_answers.h"
 #include "tests/scenarios/recording/traces.h"

@@ -4,15 +4,15 @@
 #include <algorithm>
 #include <set>
 
+#include "engine/debug/breakpoints.h"
+#include "engine/debug/counterexample.h"
+#include "engine/debug/diagnosis.h"
+#include "engine/debug/known_counterexamples.h"
+#include "engine/file/writer.h"
+#include "engine/run/journal_text.h"
+#include "engine/run/played.h"
+#include "engine/run/run.h"
 #include "protocols.h"
-#include "scenarios/engine/debug/breakpoints.h"
-#include "scenarios/engine/debug/counterexample.h"
-#include "scenarios/engine/debug/diagnosis.h"
-#include "scenarios/engine/debug/known_counterexamples.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/engine/run/journal_text.h"
-#include "scenarios/engine/run/played.h"
-#include "scenarios/engine/run/run.h"
 #include "tests/effort.h"
 #include "tests/required.h"
 

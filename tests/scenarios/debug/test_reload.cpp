@@ -1,4 +1,4 @@
-#include "scenarios/engine/debug/reload.h"
+#include "engine/debug/reload.h"
 #include "tests/required.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 

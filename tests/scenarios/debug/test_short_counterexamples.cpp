@@ -9,11 +9,11 @@
 #include <utility>
 #include <vector>
 
+#include "engine/debug/counterexample.h"
+#include "engine/debug/counterexample_script.h"
+#include "engine/debug/diagnosis.h"
+#include "engine/run/run.h"
 #include "protocols.h"
-#include "scenarios/engine/debug/counterexample.h"
-#include "scenarios/engine/debug/counterexample_script.h"
-#include "scenarios/engine/debug/diagnosis.h"
-#include "scenarios/engine/run/run.h"
 #include "tests/required.h"
 
 namespace paxoscope::short_counterexample_test {

@@ -1,6 +1,6 @@
 #include <set>
 
-#include "scenarios/engine/debug/source_lines.h"
+#include "engine/debug/source_lines.h"
 #include "tests/files.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 

@@ -1,8 +1,8 @@
 // Watchpoints, the other stops that the debugger adds, and what a stop reports.
 #include <map>
 
-#include "scenarios/engine/debug/breakpoints.h"
-#include "scenarios/engine/run/variable_conditions.h"
+#include "engine/debug/breakpoints.h"
+#include "engine/run/variable_conditions.h"
 #include "tests/required.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 

@@ -10,8 +10,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/file/scenario.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/file/scenario.h"
+#include "engine/run/run.h"
 #include "tests/scenarios/fixture.h"
 
 namespace scripted_run {

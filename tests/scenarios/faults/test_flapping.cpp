@@ -1,9 +1,9 @@
 // A flapping link: what it loses, what stops it, and the verdict while it lasts.
 #include <doctest/doctest.h>
 
+#include "analysis/availability/progress_check.h"
 #include "base/text.h"
-#include "scenarios/analysis/availability/progress_check.h"
-#include "scenarios/engine/run/run_inputs.h"
+#include "engine/run/run_inputs.h"
 #include "tests/required.h"
 
 namespace paxoscope::test_flapping {

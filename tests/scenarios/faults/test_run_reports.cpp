@@ -3,11 +3,11 @@
 
 #include <filesystem>
 
+#include "analysis/metrics/experiment.h"
+#include "engine/file/ignored_settings.h"
+#include "engine/file/warnings.h"
+#include "engine/file/writer.h"
 #include "protocols.h"
-#include "scenarios/analysis/metrics/experiment.h"
-#include "scenarios/engine/file/ignored_settings.h"
-#include "scenarios/engine/file/warnings.h"
-#include "scenarios/engine/file/writer.h"
 #include "swarm/swarm.h"
 #include "tests/required.h"
 #include "tests/scenarios/calling.h"

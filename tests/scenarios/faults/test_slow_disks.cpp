@@ -1,7 +1,7 @@
 // A disk that becomes slow during a run, and fast again.
 #include <doctest/doctest.h>
 
-#include "scenarios/engine/run/search.h"
+#include "engine/run/search.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 
 namespace paxoscope::test_slow_disks {

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "engine/file/warnings.h"
 #include "kinds/kinds.h"
 #include "protocols.h"
-#include "scenarios/engine/file/warnings.h"
 #include "tests/scenarios/faults/scripted_run.h"
 
 namespace test_warnings {

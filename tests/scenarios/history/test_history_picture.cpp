@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "base/rng.h"
+#include "engine/history_picture/history_html.h"
+#include "engine/history_picture/history_layout.h"
 #include "history/readers/history_reader.h"
-#include "scenarios/engine/history/history_html.h"
-#include "scenarios/engine/history/history_layout.h"
 #include "tests/scenarios/calling.h"
 #include "tests/scenarios/history/example_histories.h"
 

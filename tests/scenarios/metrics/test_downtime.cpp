@@ -1,8 +1,8 @@
 // Downtime: zero without an outage, and never cut off at the end of a run.
 #include <doctest/doctest.h>
 
+#include "analysis/sweep/seed_run.h"
 #include "kinds/kinds.h"
-#include "scenarios/analysis/sweep/seed_run.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 
 namespace paxoscope::test_downtime {

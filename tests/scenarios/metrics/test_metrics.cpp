@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <map>
 
-#include "scenarios/analysis/metrics/experiment.h"
-#include "scenarios/engine/run/run.h"
+#include "analysis/metrics/experiment.h"
+#include "engine/run/run.h"
 #include "tests/required.h"
 #include "tests/scenarios/calling.h"
 

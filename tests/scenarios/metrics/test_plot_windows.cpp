@@ -1,7 +1,7 @@
 // The windows of the Metrics plots: empty during an outage, and only then.
 #include <doctest/doctest.h>
 
-#include "scenarios/analysis/metrics/experiment.h"
+#include "analysis/metrics/experiment.h"
 #include "tests/scenarios/faults/scripted_run.h"
 
 namespace test_plot_windows {

@@ -2,8 +2,8 @@
 #include <map>
 
 #include "base/text.h"
-#include "scenarios/engine/export/trace.h"
-#include "scenarios/engine/recording/live_trace.h"
+#include "engine/export/trace.h"
+#include "engine/recording/live_trace.h"
 #include "tests/files.h"
 #include "tests/required.h"
 #include "tests/scenarios/recording/traces.h"

@@ -1,7 +1,7 @@
 // Traces with names that the reader does not know, with other programs' lines, and beyond a recording's
 // limits.
 #include "base/text.h"
-#include "scenarios/engine/recording/streamed_check.h"
+#include "engine/recording/streamed_check.h"
 #include "tests/scenarios/recording/traces.h"
 
 namespace paxoscope::trace_tests::foreign_traces {

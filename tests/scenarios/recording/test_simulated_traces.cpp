@@ -6,11 +6,11 @@
 #include <sstream>
 
 #include "base/text.h"
+#include "engine/export/etcd_trace.h"
+#include "engine/export/trace.h"
+#include "engine/file/writer.h"
+#include "engine/recording/live_trace.h"
 #include "protocols.h"
-#include "scenarios/engine/export/etcd_trace.h"
-#include "scenarios/engine/export/trace.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/engine/recording/live_trace.h"
 #include "swarm/swarm.h"
 #include "tests/effort.h"
 #include "tests/files.h"

@@ -1,7 +1,7 @@
 // The parts of the trace format that describe a tested run: names, prints, contents, the story and the
 // verdict.
 #include "base/text.h"
-#include "scenarios/engine/recording/streamed_check.h"
+#include "engine/recording/streamed_check.h"
 #include "tests/scenarios/recording/traces.h"
 
 namespace paxoscope::trace_tests {

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "scenarios/engine/recording/opened_files.h"
+#include "engine/recording/opened_files.h"
 #include "tests/scenarios/recording/traces.h"
 
 namespace paxoscope::trace_tests {

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "scenarios/engine/recording/recording.h"
+#include "engine/recording/recording.h"
 
 namespace paxoscope::trace_tests {
 

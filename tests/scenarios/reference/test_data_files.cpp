@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/teaching/reference/data_files.h"
+#include "reference/data_files.h"
 
 namespace paxoscope::reference::data_files_test {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/reference/search_index.h"
-#include "scenarios/teaching/reference/search_topics.h"
+#include "reference/search_index.h"
+#include "reference/search_topics.h"
 
 namespace paxoscope::reference::plain_questions_test {
 

@@ -8,10 +8,10 @@
 #include <string>
 
 #include "base/text.h"
+#include "engine/export/xml_text.h"
 #include "protocols.h"
-#include "scenarios/engine/export/xml_text.h"
-#include "scenarios/teaching/reference/glossary.h"
-#include "scenarios/teaching/reference/page_html.h"
+#include "reference/glossary.h"
+#include "reference/page_html.h"
 #include "tests/files.h"
 #include "tests/scenarios/fixture.h"
 
@@ -42,15 +42,15 @@ TEST_CASE("reference: every protocol has a sheet with all of its rules") {
 
 TEST_CASE("reference: a sheet lists exactly its protocol's message types, under their displayed names") {
   const std::pair<std::string, std::string> name_sources[] = {
-      {"omnipaxos", "core/omnipaxos/adapter/omnipaxos_message_view.cpp"},
-      {"raft", "core/raft/adapter/raft_message_view.cpp"},
-      {"paxos", "core/paxos/paxos_view.cpp"},
-      {"multipaxos", "core/multipaxos/multipaxos_view.cpp"},
-      {"2pc", "core/two_phase_commit/views.h"},
-      {"3pc", "core/two_phase_commit/three_phase_views.h"},
-      {"pbft", "core/pbft/message_view.h"},
-      {"vr", "core/vr/vr_view.cpp"},
-      {"register", "core/quorum_register/register_view.cpp"}};
+      {"omnipaxos", "core/protocols/omnipaxos/adapter/omnipaxos_message_view.cpp"},
+      {"raft", "core/protocols/raft/adapter/raft_message_view.cpp"},
+      {"paxos", "core/protocols/paxos/paxos_view.cpp"},
+      {"multipaxos", "core/protocols/multipaxos/multipaxos_view.cpp"},
+      {"2pc", "core/protocols/two_phase_commit/views.h"},
+      {"3pc", "core/protocols/two_phase_commit/three_phase_views.h"},
+      {"pbft", "core/protocols/pbft/message_view.h"},
+      {"vr", "core/protocols/vr/vr_view.cpp"},
+      {"register", "core/protocols/quorum_register/register_view.cpp"}};
   for (const auto& source : name_sources) {
     CAPTURE(source.first);
     const Section& messages = messages_of(*find_page(source.first));

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/lesson/play.h"
-#include "scenarios/teaching/reference/glossary.h"
-#include "scenarios/teaching/reference/search_index.h"
+#include "lesson/play.h"
+#include "reference/glossary.h"
+#include "reference/search_index.h"
 #include "tests/scenarios/fixture.h"
 
 namespace paxoscope::reference::search_test {

@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "scenarios/analysis/subjects/shadow_picture.h"
-#include "scenarios/analysis/subjects/subject_tables.h"
-#include "scenarios/engine/debug/counterexample_script.h"
+#include "analysis/subjects/shadow_picture.h"
+#include "analysis/subjects/subject_tables.h"
+#include "engine/debug/counterexample_script.h"
 #include "tests/required.h"
 #include "tests/scenarios/availability/faulty_runs.h"
 #include "view/lookup.h"

@@ -3,8 +3,8 @@
 
 #include <vector>
 
+#include "engine/run/run.h"
 #include "protocols.h"
-#include "scenarios/engine/run/run.h"
 #include "tests/scenarios/fixture.h"
 
 namespace paxoscope::test {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/engine/file/warnings.h"
+#include "engine/file/warnings.h"
 #include "tests/scenarios/fixture.h"
 
 namespace paxoscope::test_typed_steps {

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "engine/run/pending.h"
+#include "engine/run/run.h"
 #include "kinds/kinds.h"
-#include "scenarios/engine/run/pending.h"
-#include "scenarios/engine/run/run.h"
 #include "view/knowledge.h"
 #include "view/state_table.h"
 

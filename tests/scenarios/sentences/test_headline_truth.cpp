@@ -14,10 +14,10 @@
 
 #include "base/text.h"
 #include "base/words.h"
+#include "engine/debug/counterexample_script.h"
+#include "engine/debug/diagnosis.h"
+#include "engine/file/writer.h"
 #include "protocols.h"
-#include "scenarios/engine/debug/counterexample_script.h"
-#include "scenarios/engine/debug/diagnosis.h"
-#include "scenarios/engine/file/writer.h"
 #include "swarm/swarm.h"
 #include "tests/required.h"
 #include "tests/scenarios/fixture.h"

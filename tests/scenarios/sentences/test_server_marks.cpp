@@ -1,12 +1,12 @@
 // How authored text marks its servers, and how text without marks gets them.
 #include "base/rng.h"
 #include "base/text.h"
-#include "scenarios/engine/file/bare_letters.h"
-#include "scenarios/engine/file/lesson_text.h"
-#include "scenarios/engine/file/server_marks.h"
-#include "scenarios/engine/file/warnings.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/teaching/lesson/check.h"
+#include "engine/file/bare_letters.h"
+#include "engine/file/lesson_text.h"
+#include "engine/file/server_marks.h"
+#include "engine/file/warnings.h"
+#include "engine/file/writer.h"
+#include "lesson/check.h"
 #include "tests/scenarios/fixture.h"
 #include "tests/server_letters.h"
 

@@ -8,8 +8,8 @@
 #include <string_view>
 
 #include "base/text.h"
+#include "engine/file/writer.h"
 #include "protocols.h"
-#include "scenarios/engine/file/writer.h"
 #include "swarm/swarm.h"
 #include "tests/scenarios/fixture.h"
 #include "tests/text.h"

@@ -3,13 +3,13 @@
 #include <string>
 
 #include "base/text.h"
-#include "check/log_feasibility.h"
+#include "engine/file/setup_edit.h"
+#include "engine/file/warnings.h"
+#include "engine/file/writer.h"
+#include "engine/link/link.h"
+#include "feasibility/log_feasibility.h"
 #include "protocols.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/file/setup_edit.h"
-#include "scenarios/engine/file/warnings.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/engine/link/link.h"
 #include "tests/required.h"
 #include "tests/scenarios/fixture.h"
 #include "world/initial_logs.h"

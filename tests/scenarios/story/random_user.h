@@ -4,11 +4,11 @@
 #include <string>
 #include <vector>
 
+#include "analysis/facts/simulated_facts.h"
 #include "base/rng.h"
 #include "base/text.h"
+#include "engine/run/run.h"
 #include "protocols.h"
-#include "scenarios/analysis/facts/simulated_facts.h"
-#include "scenarios/engine/run/run.h"
 #include "view/named_text.h"
 
 namespace paxoscope::story_test {

@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <string>
 
-#include "scenarios/analysis/story/step_text.h"
-#include "scenarios/analysis/subjects/describe_subject.h"
-#include "scenarios/engine/run/run.h"
+#include "analysis/story/step_text.h"
+#include "analysis/subjects/describe_subject.h"
+#include "engine/run/run.h"
 #include "view/fields.h"
 #include "view/lookup.h"
 #include "view/named_text.h"

@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/story/step_text.h"
+#include "analysis/story/story_cursor.h"
 #include "base/text.h"
-#include "scenarios/analysis/story/step_text.h"
-#include "scenarios/analysis/story/story_cursor.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "tests/required.h"
 
 namespace paxoscope::story_test {

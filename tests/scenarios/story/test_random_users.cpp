@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "analysis/facts/simulated_facts.h"
+#include "analysis/story/suggestions.h"
 #include "base/rng.h"
-#include "scenarios/analysis/facts/simulated_facts.h"
-#include "scenarios/analysis/story/suggestions.h"
 #include "tests/effort.h"
 #include "tests/scenarios/story/random_user.h"
 #include "tests/scenarios/story/step_truth.h"

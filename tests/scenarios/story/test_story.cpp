@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/analysis/story/told_story.h"
-#include "scenarios/engine/link/link.h"
-#include "scenarios/engine/run/run_inputs.h"
+#include "analysis/story/told_story.h"
+#include "engine/link/link.h"
+#include "engine/run/run_inputs.h"
 #include "tests/scenarios/story/story_reader.h"
 
 namespace paxoscope::story_test {

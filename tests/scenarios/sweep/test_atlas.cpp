@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "scenarios/analysis/atlas/atlas.h"
-#include "scenarios/analysis/atlas/networks.h"
+#include "analysis/atlas/atlas.h"
+#include "analysis/atlas/networks.h"
 #include "tests/effort.h"
 #include "tests/places.h"
 

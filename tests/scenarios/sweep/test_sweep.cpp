@@ -3,14 +3,14 @@
 
 #include <set>
 
+#include "analysis/availability/progress_check.h"
+#include "analysis/metrics/experiment.h"
+#include "analysis/sweep/sweep_text.h"
 #include "base/text.h"
+#include "engine/link/link.h"
+#include "engine/run/experiment_file.h"
 #include "protocols.h"
-#include "scenarios/analysis/availability/progress_check.h"
-#include "scenarios/analysis/metrics/experiment.h"
-#include "scenarios/analysis/sweep/sweep_text.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/link/link.h"
-#include "scenarios/engine/run/experiment_file.h"
 #include "tests/effort.h"
 #include "tests/required.h"
 #include "tests/scenarios/fixture.h"

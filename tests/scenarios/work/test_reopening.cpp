@@ -5,19 +5,19 @@
 #include <set>
 
 #include "base/rng.h"
+#include "engine/file/setup_edit.h"
+#include "engine/file/writer.h"
+#include "engine/link/link.h"
+#include "engine/run/experiment_file.h"
+#include "engine/run/journal_text.h"
+#include "lesson/play.h"
+#include "lesson/what_if.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/file/setup_edit.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/engine/link/link.h"
-#include "scenarios/engine/run/experiment_file.h"
-#include "scenarios/engine/run/journal_text.h"
-#include "scenarios/teaching/lesson/play.h"
-#include "scenarios/teaching/lesson/what_if.h"
-#include "scenarios/teaching/work/saved_run.h"
 #include "tests/effort.h"
 #include "tests/required.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"
+#include "work/saved_run.h"
 
 namespace paxoscope::reopening_test {
 

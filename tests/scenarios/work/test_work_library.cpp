@@ -5,15 +5,15 @@
 #include <set>
 
 #include "base/text.h"
+#include "engine/run/run_inputs.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/run/run_inputs.h"
-#include "scenarios/teaching/work/autosave.h"
-#include "scenarios/teaching/work/saved_assignment.h"
-#include "scenarios/teaching/work/saved_run.h"
-#include "scenarios/teaching/work/work_directory.h"
-#include "scenarios/teaching/work/work_file.h"
 #include "tests/files.h"
 #include "tests/required.h"
+#include "work/autosave.h"
+#include "work/saved_assignment.h"
+#include "work/saved_run.h"
+#include "work/work_directory.h"
+#include "work/work_file.h"
 
 namespace paxoscope::work_library_test {
 

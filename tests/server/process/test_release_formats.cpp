@@ -17,7 +17,7 @@
 #ifdef PAXOSCOPE_SERVERS
 #include "node/io/peers.h"
 #include "node/store/key_values.h"
-#include "server_sim/workload/case_file.h"
+#include "node_simulation/workload/case_file.h"
 #endif
 
 namespace test_release_formats {

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <map>
 
-#include "node/io/socket/admission.h"
+#include "node/socket/admission.h"
 #include "node/store/command_entry.h"
 #include "node/store/glob.h"
 #include "node/store/inline_command.h"

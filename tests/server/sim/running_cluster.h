@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "base/text.h"
+#include "node_simulation/workload/inventory.h"
+#include "node_simulation/workload/membership_tasks.h"
 #include "protocols.h"
-#include "server_sim/workload/inventory.h"
-#include "server_sim/workload/membership_tasks.h"
 
 namespace running_cluster {
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
+#include "node_simulation/machine/backup_file.h"
 #include "running_cluster.h"
-#include "server_sim/machine/backup_file.h"
 
 namespace backups_test {
 

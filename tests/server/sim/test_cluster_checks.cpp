@@ -5,10 +5,10 @@
 #include <string_view>
 
 #include "node/store/commands.h"
+#include "node_simulation/workload/backup_tasks.h"
+#include "node_simulation/workload/membership_tasks.h"
+#include "node_simulation/workload/store_agreement.h"
 #include "protocols.h"
-#include "server_sim/workload/backup_tasks.h"
-#include "server_sim/workload/membership_tasks.h"
-#include "server_sim/workload/store_agreement.h"
 
 namespace cluster_checks_test {
 

@@ -4,11 +4,11 @@
 #include <memory>
 #include <string>
 
+#include "node_simulation/workload/case_file.h"
+#include "node_simulation/workload/case_player.h"
+#include "node_simulation/workload/inventory.h"
+#include "node_simulation/workload/membership_tasks.h"
 #include "protocols.h"
-#include "server_sim/workload/case_file.h"
-#include "server_sim/workload/case_player.h"
-#include "server_sim/workload/inventory.h"
-#include "server_sim/workload/membership_tasks.h"
 
 namespace found_bugs_test {
 

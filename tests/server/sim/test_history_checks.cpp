@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "server_sim/workload/history_checks.h"
+#include "node_simulation/workload/history_checks.h"
 
 namespace history_checks_test {
 

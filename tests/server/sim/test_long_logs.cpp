@@ -9,8 +9,8 @@
 #include "host_fakes.h"
 #include "node/files/file_storage.h"
 #include "node/files/log_files.h"
+#include "node_simulation/machine/disk.h"
 #include "running_cluster.h"
-#include "server_sim/machine/disk.h"
 #include "storage/burst.h"
 
 namespace long_logs_test {

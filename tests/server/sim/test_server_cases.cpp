@@ -5,9 +5,9 @@
 #include <set>
 #include <string>
 
+#include "node_simulation/workload/case_file.h"
+#include "node_simulation/workload/case_shrinker.h"
 #include "protocols.h"
-#include "server_sim/workload/case_file.h"
-#include "server_sim/workload/case_shrinker.h"
 
 namespace server_cases_test {
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "node_simulation/machine/cluster.h"
+#include "node_simulation/machine/simulation.h"
 #include "protocols.h"
-#include "server_sim/machine/cluster.h"
-#include "server_sim/machine/simulation.h"
 #include "trace/trace_reader.h"
 
 namespace test_simulated_cluster {

@@ -4,7 +4,7 @@
 #include <set>
 #include <string>
 
-#include "server_sim/machine/disk.h"
+#include "node_simulation/machine/disk.h"
 
 namespace test_simulated_disk {
 

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "fuzzing/assertion_trap.h"
-#include "server_sim/machine/network.h"
-#include "server_sim/machine/process_loop.h"
+#include "node_simulation/machine/network.h"
+#include "node_simulation/machine/process_loop.h"
 
 namespace test_simulated_network {
 

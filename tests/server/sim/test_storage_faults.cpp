@@ -5,7 +5,7 @@
 #include <string>
 
 #include "node/files/file_storage.h"
-#include "server_sim/machine/disk.h"
+#include "node_simulation/machine/disk.h"
 
 namespace test_storage_faults {
 

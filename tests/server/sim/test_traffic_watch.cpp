@@ -3,7 +3,7 @@
 
 #include <functional>
 
-#include "server_sim/machine/traffic_watch.h"
+#include "node_simulation/machine/traffic_watch.h"
 
 namespace test_traffic_watch {
 

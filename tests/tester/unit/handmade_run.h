@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "tester/model/failure.h"
-#include "tester/model/transcript.h"
+#include "model/failure.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing::export_tests {
 

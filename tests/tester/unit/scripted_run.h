@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "tester/checks/checks.h"
-#include "tester/model/recognizer.h"
+#include "checks/checks.h"
+#include "model/recognizer.h"
 
 namespace paxoscope::testing {
 

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "base/rules.h"
-#include "tester/model/cluster.h"
+#include "model/cluster.h"
 #include "tests/tester/unit/simulated_messages.h"
 
 namespace paxoscope::testing {

@@ -3,9 +3,9 @@
 
 #include <vector>
 
+#include "model/transcript.h"
 #include "replica/command.h"
 #include "replica/envelope.h"
-#include "tester/model/transcript.h"
 
 namespace paxoscope::testing {
 

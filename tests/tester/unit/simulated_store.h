@@ -3,7 +3,7 @@
 
 #include <map>
 
-#include "tester/model/transcript.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing {
 

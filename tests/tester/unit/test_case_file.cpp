@@ -1,7 +1,7 @@
 // Saved cases: what is written is read back, and anything else is refused with its place.
 #include <doctest/doctest.h>
 
-#include "tester/play/case_file.h"
+#include "play/case_file.h"
 
 namespace case_file_tests {
 

@@ -1,7 +1,7 @@
 // The roles and terms that a test infers from the messages of nodes.
 #include <doctest/doctest.h>
 
-#include "tester/play/cluster_status.h"
+#include "play/cluster_status.h"
 #include "tests/tester/unit/handmade_run.h"
 
 namespace paxoscope::testing::cluster_status_tests {

@@ -1,7 +1,7 @@
 // The explanations of crashes, hangs, deadlocks and stalls.
 #include <doctest/doctest.h>
 
-#include "tester/checks/endings.h"
+#include "checks/endings.h"
 #include "tests/tester/unit/scripted_run.h"
 
 namespace paxoscope::testing::ending_tests {

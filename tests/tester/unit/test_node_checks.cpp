@@ -1,7 +1,7 @@
 // What the recognizer and the checks make of one-way messages and of the answers to clients.
 #include <doctest/doctest.h>
 
-#include "tester/checks/endings.h"
+#include "checks/endings.h"
 #include "tests/tester/unit/scripted_run.h"
 #include "tests/tester/unit/values.h"
 

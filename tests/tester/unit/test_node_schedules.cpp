@@ -5,7 +5,7 @@
 #include <memory>
 #include <optional>
 
-#include "tester/play/node_schedules.h"
+#include "play/node_schedules.h"
 #include "tests/tester/unit/simulated_cluster.h"
 
 namespace paxoscope::testing::node_schedule_tests {

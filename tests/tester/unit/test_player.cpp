@@ -4,10 +4,10 @@
 #include <map>
 #include <set>
 
+#include "play/election_timeout.h"
+#include "play/schedules.h"
+#include "play/shrinker.h"
 #include "protocols.h"
-#include "tester/play/election_timeout.h"
-#include "tester/play/schedules.h"
-#include "tester/play/shrinker.h"
 #include "tests/tester/unit/simulated_cluster.h"
 
 namespace player_tests {

@@ -6,12 +6,12 @@
 #include <set>
 #include <string_view>
 
+#include "model/trace_export.h"
+#include "play/case_file.h"
+#include "play/election_timeout.h"
+#include "play/schedules.h"
+#include "play/shrinker.h"
 #include "raft/rules/rules.h"
-#include "tester/model/trace_export.h"
-#include "tester/play/case_file.h"
-#include "tester/play/election_timeout.h"
-#include "tester/play/schedules.h"
-#include "tester/play/shrinker.h"
 #include "tests/effort.h"
 #include "tests/scenarios/recording/traces.h"
 #include "tests/tester/unit/scripted_run.h"

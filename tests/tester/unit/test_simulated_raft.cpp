@@ -3,8 +3,8 @@
 
 #include <string_view>
 
+#include "play/player.h"
 #include "raft/rules/rules.h"
-#include "tester/play/player.h"
 #include "tests/effort.h"
 #include "tests/tester/unit/scripted_run.h"
 #include "tests/tester/unit/simulated_cluster.h"

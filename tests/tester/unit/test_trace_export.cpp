@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "base/text.h"
-#include "tester/model/trace_export.h"
+#include "model/trace_export.h"
 #include "tests/scenarios/recording/traces.h"
 #include "tests/tester/unit/handmade_run.h"
 

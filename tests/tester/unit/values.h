@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "tester/model/transcript.h"
+#include "model/transcript.h"
 
 namespace paxoscope::testing::values {
 

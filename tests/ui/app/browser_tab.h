@@ -10,11 +10,11 @@
 #include <utility>
 #include <vector>
 
+#include "engine/file/writer.h"
+#include "engine/run/journal_text.h"
+#include "engine/run/run_inputs.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/engine/run/journal_text.h"
-#include "scenarios/engine/run/run_inputs.h"
-#include "scenarios/teaching/solve/question_link.h"
+#include "solve/question_link.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui {

@@ -33,7 +33,7 @@ std::string protocol_file_or_directory_of(const fs::path& file) {
   return protocol_of(file).empty() ? directory_of(file) : file.generic_string();
 }
 
-/// Returns "engine" for a file in scenarios/engine/.
+/// Returns "engine" for a file in core/lab/engine/.
 std::string scenarios_group_of(const fs::path& file) {
   return std::next(file.begin())->string();
 }
@@ -126,8 +126,8 @@ TEST_CASE("layers: no directories form a cycle") {
 
 TEST_CASE("layers: the files of a protocol form no cycle") {
   const IncludeGraph graph = read_includes("core", protocol_file_or_directory_of);
-  REQUIRE(graph.contains("core/omnipaxos/sequence_paxos/follower.h"));
-  REQUIRE(graph.contains("core/raft/server/follower.h"));
+  REQUIRE(graph.contains("core/protocols/omnipaxos/sequence_paxos/follower.h"));
+  REQUIRE(graph.contains("core/protocols/raft/server/follower.h"));
   CHECK(find_cycle(graph) == "");
 }
 

@@ -1,9 +1,9 @@
 // What the page keeps across a reload besides a run's link: its branches and the editor's draft.
+#include "engine/run/journal_text.h"
+#include "engine/run/run_inputs.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/run/journal_text.h"
-#include "scenarios/engine/run/run_inputs.h"
-#include "scenarios/teaching/work/run_memo.h"
 #include "tests/ui/input.h"
+#include "work/run_memo.h"
 
 namespace paxoscope::ui::reload_test {
 

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "base/text.h"
+#include "lesson/play.h"
 #include "scenarios/builtin.h"
-#include "scenarios/teaching/lesson/play.h"
 #include "tests/required.h"
 #include "tests/ui/shown.h"
 #include "ui/app/slides/slide_export.h"

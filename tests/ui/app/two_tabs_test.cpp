@@ -3,9 +3,9 @@
 #include <random>
 #include <set>
 
-#include "scenarios/teaching/exam/exam.h"
-#include "scenarios/teaching/solve/question_link.h"
-#include "scenarios/teaching/solve/solve.h"
+#include "exam/exam.h"
+#include "solve/question_link.h"
+#include "solve/solve.h"
 #include "tests/effort.h"
 #include "tests/ui/app/browser_tab.h"
 #include "tests/ui/input.h"

@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
+#include "assignment/ready_made.h"
 #include "base/rng.h"
 #include "base/text.h"
-#include "scenarios/teaching/assignment/ready_made.h"
-#include "scenarios/teaching/work/saved_run.h"
 #include "tests/ui/app/browser_tab.h"
 #include "tests/ui/input.h"
+#include "work/saved_run.h"
 
 namespace paxoscope::ui::walk_test {
 

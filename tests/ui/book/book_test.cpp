@@ -7,7 +7,7 @@
 #include <string>
 
 #include "base/text.h"
-#include "scenarios/engine/file/lesson_text.h"
+#include "engine/file/lesson_text.h"
 #include "tests/required.h"
 #include "tests/ui/layout/layout_check.h"
 #include "tests/ui/screen.h"

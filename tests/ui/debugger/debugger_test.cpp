@@ -1,8 +1,8 @@
 // The lab's debugger: the Algorithm panel, counterexamples, breakpoints and the grouped inspector.
 #include <algorithm>
 
+#include "engine/debug/counterexample.h"
 #include "protocols.h"
-#include "scenarios/engine/debug/counterexample.h"
 #include "tests/text.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"

@@ -1,5 +1,5 @@
 // The Algorithm panel's two listings and its footer, and Setup's choice of optimizations.
-#include "scenarios/engine/debug/listings.h"
+#include "engine/debug/listings.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/shown.h"

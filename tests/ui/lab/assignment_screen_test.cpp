@@ -1,8 +1,8 @@
 // The student's side of an assignment.
 #include <random>
 
+#include "assignment/ready_made.h"
 #include "base/text.h"
-#include "scenarios/teaching/assignment/ready_made.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
 

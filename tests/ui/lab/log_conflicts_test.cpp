@@ -1,5 +1,5 @@
 // Logs that conflict: the grid shows where, and the right entry is marked as overwritten.
-#include "scenarios/engine/run/analysis/log_conflicts.h"
+#include "engine/run/properties/log_conflicts.h"
 
 #include <algorithm>
 

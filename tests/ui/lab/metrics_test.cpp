@@ -1,8 +1,8 @@
 // The Metrics panel: what it shows, when it measures again, and its layout.
 #include <doctest/doctest.h>
 
+#include "analysis/metrics/experiment.h"
 #include "base/text.h"
-#include "scenarios/analysis/metrics/experiment.h"
 #include "tests/ui/layout/layout_faults_of.h"
 
 namespace paxoscope::ui::metrics_panel_test {

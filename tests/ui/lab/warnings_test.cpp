@@ -1,6 +1,6 @@
 // The lab names the scenario keys that a protocol ignores.
+#include "engine/file/setup_edit.h"
 #include "protocols.h"
-#include "scenarios/engine/file/setup_edit.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui::warnings_test {

@@ -2,9 +2,9 @@
 #include <fstream>
 #include <sstream>
 
+#include "engine/run/run_inputs.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/run/run_inputs.h"
-#include "scenarios/teaching/solve/question_link.h"
+#include "solve/question_link.h"
 #include "tests/places.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "ui/app/open_files.h"

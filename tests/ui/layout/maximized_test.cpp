@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
+#include "assignment/ready_made.h"
 #include "base/text.h"
-#include "scenarios/teaching/assignment/ready_made.h"
 #include "tests/files.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"

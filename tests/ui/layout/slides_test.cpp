@@ -4,8 +4,8 @@
 #include <string>
 
 #include "base/text.h"
+#include "engine/run/properties/logical_clocks.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/run/analysis/logical_clocks.h"
 #include "tests/required.h"
 #include "tests/ui/shown.h"
 #include "ui/app/open_files.h"

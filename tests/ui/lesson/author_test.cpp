@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/engine/file/writer.h"
+#include "engine/file/writer.h"
 #include "tests/ui/shown.h"
 #include "ui/views/timeline/quiet.h"
 

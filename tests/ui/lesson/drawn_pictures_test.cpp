@@ -6,9 +6,9 @@
 
 #include "base/ascii.h"
 #include "base/text.h"
+#include "engine/file/server_marks.h"
+#include "lesson/picture_check.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/file/server_marks.h"
-#include "scenarios/teaching/lesson/picture_check.h"
 #include "tests/ui/layout/layout_faults_of.h"
 
 namespace paxoscope::ui::drawn_pictures_test {

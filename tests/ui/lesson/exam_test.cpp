@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "scenarios/teaching/exam/question_text.h"
-#include "scenarios/engine/run/search.h"
+#include "exam/question_text.h"
+#include "engine/run/search.h"
 #include "tests/ui/shown.h"
 
 using namespace paxoscope;

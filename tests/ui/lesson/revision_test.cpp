@@ -5,8 +5,8 @@
 #include <string>
 
 #include "base/text.h"
+#include "exam/lesson_practice.h"
 #include "scenarios/builtin.h"
-#include "scenarios/teaching/exam/lesson_practice.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/engine/run/analysis/log_conflicts.h"
+#include "engine/run/properties/log_conflicts.h"
 #include "tests/text.h"
 #include "tests/ui/layout/layout_check.h"
 #include "tests/ui/shown.h"

@@ -8,12 +8,12 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/engine/link/link.h"
-#include "scenarios/teaching/work/work_directory.h"
-#include "scenarios/teaching/work/work_file.h"
+#include "engine/link/link.h"
 #include "tests/files.h"
 #include "tests/required.h"
 #include "tests/ui/shown.h"
+#include "work/work_directory.h"
+#include "work/work_file.h"
 
 namespace contents_test {
 

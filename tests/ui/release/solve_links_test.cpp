@@ -4,7 +4,7 @@
 #include <sstream>
 #include <string>
 
-#include "scenarios/teaching/solve/question_link.h"
+#include "solve/question_link.h"
 #include "tests/compat/sample_questions.h"
 #include "tests/files.h"
 

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "base/text.h"
-#include "scenarios/teaching/exam/result_code.h"
-#include "scenarios/teaching/grading/gradebook.h"
+#include "exam/result_code.h"
+#include "grading/gradebook.h"
 
 namespace paxoscope::grading::grading_test {
 

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "base/text.h"
-#include "scenarios/teaching/grading/gradebook.h"
+#include "grading/gradebook.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "ui/chrome/lms_package.h"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/teaching/grading/submission.h"
+#include "grading/submission.h"
 #include "tests/required.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"

@@ -1,6 +1,6 @@
 // Writing, editing and presenting lessons, and the keys and fields that this takes.
+#include "engine/run/run_inputs.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/run/run_inputs.h"
 #include "tests/ui/input.h"
 
 namespace paxoscope::ui::editing_test {

@@ -1,9 +1,9 @@
 // My work: what is saved and when, and what its page does with the items.
+#include "engine/run/run_inputs.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/run/run_inputs.h"
-#include "scenarios/teaching/work/saved_run.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
+#include "work/saved_run.h"
 
 namespace paxoscope::ui::my_work_test {
 

@@ -13,7 +13,7 @@ const kOptions = {hash: '', permissions: ['clipboard-read', 'clipboard-write']};
 const linesOf = (code) => Buffer.from(code.split('.')[1], 'base64url').toString().split('\n').slice(0, -1);
 
 /**
- * Writes a hand-in code with a valid checksum, which is hash_of() in core/base/hash.h.
+ * Writes a hand-in code with a valid checksum, which is hash_of() in core/foundations/base/hash.h.
  * @param {string[]} lines the assignment's ID, the name, the student number and the moves
  */
 function codeOf(lines) {

@@ -6,7 +6,7 @@
 #include "base/hash.h"
 #include "base/json_writer.h"
 #include "base/text.h"
-#include "scenarios/engine/file/server_marks.h"
+#include "engine/file/server_marks.h"
 #include "ui/app/slides/metrics_slide.h"
 #include "ui/app/slides/strip_slide.h"
 #include "ui/chrome/lms_package.h"

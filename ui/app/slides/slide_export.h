@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/analysis/metrics/experiment.h"
+#include "analysis/metrics/experiment.h"
 #include "ui/app/app.h"
 #include "ui/app/slides/animation.h"
 #include "ui/app/slides/strip_moments.h"

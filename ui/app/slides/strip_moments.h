@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 
 namespace paxoscope::ui {
 
@@ -18,7 +18,7 @@ struct StripMoment {
 };
 
 /// Replays copies of a run's branches, of its scenario's script and of the solution to its lesson's task.
-/// Its labels, headings and captions mark the servers (scenarios/engine/file/server_marks.h), so that a slide
+/// Its labels, headings and captions mark the servers (engine/file/server_marks.h), so that a slide
 /// can give them any names.
 class StripMoments {
  public:

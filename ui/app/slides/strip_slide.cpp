@@ -4,9 +4,9 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "engine/run/properties/log_ballots.h"
+#include "engine/run/properties/log_conflicts.h"
 #include "kinds/kinds.h"
-#include "scenarios/engine/run/analysis/log_ballots.h"
-#include "scenarios/engine/run/analysis/log_conflicts.h"
 #include "ui/kit/svg/svg_canvas.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/look.h"

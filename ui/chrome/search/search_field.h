@@ -4,7 +4,7 @@
 #include <array>
 #include <string_view>
 
-#include "scenarios/teaching/reference/search_index.h"
+#include "reference/search_index.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

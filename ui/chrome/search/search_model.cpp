@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/teaching/reference/data_files.h"
+#include "reference/data_files.h"
 #include "ui/views/tools/panels.h"
 
 namespace paxoscope::ui {

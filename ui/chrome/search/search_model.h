@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/teaching/reference/search_index.h"
+#include "reference/search_index.h"
 
 namespace paxoscope::ui {
 

@@ -6,7 +6,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/teaching/reference/search_topics.h"
+#include "reference/search_topics.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/wrapped_text.h"
 

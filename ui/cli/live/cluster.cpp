@@ -18,7 +18,7 @@
 
 #include "node/http/live_site.h"
 #include "node/http/page.h"
-#include "tester/process/subprocess.h"
+#include "process/subprocess.h"
 #include "ui/cli/command.h"
 #include "ui/cli/installation.h"
 #include "ui/cli/serve/hangup.h"

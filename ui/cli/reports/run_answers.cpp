@@ -1,9 +1,9 @@
 #include "ui/cli/reports/run_answers.h"
 
 #include "base/text.h"
-#include "scenarios/engine/answers/answer_sheet.h"
-#include "scenarios/engine/answers/running_servers.h"
-#include "scenarios/engine/run/proof_branch.h"
+#include "engine/answers/answer_sheet.h"
+#include "engine/answers/running_servers.h"
+#include "engine/run/proof_branch.h"
 
 namespace paxoscope::command {
 namespace {

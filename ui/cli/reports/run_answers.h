@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "base/json_writer.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 
 namespace paxoscope::command {
 

@@ -3,8 +3,8 @@
 
 #include <span>
 
+#include "analysis/metrics/metrics.h"
 #include "base/json_writer.h"
-#include "scenarios/analysis/metrics/metrics.h"
 
 namespace paxoscope::command {
 

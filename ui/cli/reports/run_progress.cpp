@@ -1,7 +1,7 @@
 #include "ui/cli/reports/run_progress.h"
 
+#include "analysis/availability/progress_text.h"
 #include "base/text.h"
-#include "scenarios/analysis/availability/progress_text.h"
 
 namespace paxoscope::command {
 namespace {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "base/json_writer.h"
-#include "scenarios/engine/run/simulation.h"
+#include "engine/run/simulation.h"
 
 namespace paxoscope::command {
 

@@ -1,9 +1,9 @@
 #include "ui/cli/reports/solution_report.h"
 
 #include "base/text.h"
-#include "scenarios/engine/link/link.h"
-#include "scenarios/teaching/solve/solution_runs.h"
-#include "scenarios/teaching/solve/solve.h"
+#include "engine/link/link.h"
+#include "solve/solution_runs.h"
+#include "solve/solve.h"
 #include "ui/cli/reports/terminal.h"
 
 namespace paxoscope::command {

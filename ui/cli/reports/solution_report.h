@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/json_writer.h"
-#include "scenarios/teaching/solve/solution.h"
+#include "solve/solution.h"
 
 namespace paxoscope::command {
 

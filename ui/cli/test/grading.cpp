@@ -5,9 +5,9 @@
 
 #include "base/words.h"
 #include "node/platform/output_file.h"
-#include "tester/play/election_timeout.h"
-#include "tester/session/case_store.h"
-#include "tester/session/test_session.h"
+#include "play/election_timeout.h"
+#include "session/case_store.h"
+#include "session/test_session.h"
 #include "ui/cli/command.h"
 #include "ui/cli/test/graded_case_report.h"
 #include "ui/cli/test/rubric.h"

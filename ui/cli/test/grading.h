@@ -3,7 +3,7 @@
 
 #include <atomic>
 
-#include "tester/session/time_budget.h"
+#include "session/time_budget.h"
 #include "ui/cli/test/test_request.h"
 
 namespace paxoscope::command {

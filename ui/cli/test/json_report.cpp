@@ -1,5 +1,5 @@
 #include "base/json_writer.h"
-#include "tester/checks/store_failure.h"
+#include "checks/store_failure.h"
 #include "ui/cli/reports/terminal.h"
 #include "ui/cli/test/test_report.h"
 

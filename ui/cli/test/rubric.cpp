@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "base/text.h"
-#include "tester/play/schedules.h"
+#include "play/schedules.h"
 
 namespace paxoscope::command {
 namespace {

@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <vector>
 
+#include "embedded/embedded_files.h"
 #include "node/platform/output_file.h"
-#include "tester/embedded/embedded_files.h"
-#include "tester/session/case_store.h"
+#include "session/case_store.h"
 #include "ui/cli/reports/terminal.h"
 
 namespace paxoscope::command {

@@ -5,9 +5,9 @@
 #include <csignal>
 #include <sstream>
 
-#include "tester/play/election_timeout.h"
-#include "tester/process/subprocess.h"
-#include "tester/session/case_store.h"
+#include "play/election_timeout.h"
+#include "process/subprocess.h"
+#include "session/case_store.h"
 #include "ui/cli/command.h"
 #include "ui/cli/open.h"
 #include "ui/cli/test/grading.h"

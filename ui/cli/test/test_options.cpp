@@ -3,7 +3,7 @@
 #include <filesystem>
 
 #include "base/text.h"
-#include "tester/play/schedules.h"
+#include "play/schedules.h"
 #include "ui/cli/test/autograder/grade_sheet.h"
 #include "ui/cli/test_command.h"
 

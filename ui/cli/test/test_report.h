@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "tester/session/test_session.h"
+#include "session/test_session.h"
 #include "ui/cli/reports/status_line.h"
 
 namespace paxoscope::command {

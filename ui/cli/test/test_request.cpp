@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "tester/play/schedules.h"
+#include "play/schedules.h"
 #include "ui/cli/reports/status_line.h"
 #include "view/spoken.h"
 #include "world/action.h"

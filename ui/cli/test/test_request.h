@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "tester/play/player.h"
-#include "tester/session/tested_program.h"
+#include "play/player.h"
+#include "session/tested_program.h"
 #include "ui/cli/test_command.h"
 
 namespace paxoscope::command {

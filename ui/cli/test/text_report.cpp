@@ -3,7 +3,7 @@
 #include <sstream>
 
 #include "base/quantity.h"
-#include "tester/session/case_store.h"
+#include "session/case_store.h"
 #include "ui/cli/reports/terminal.h"
 #include "ui/cli/test/test_report.h"
 #include "view/describe_text.h"

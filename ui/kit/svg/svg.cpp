@@ -2,7 +2,7 @@
 
 #include <cstdio>
 
-#include "scenarios/engine/export/xml_text.h"
+#include "engine/export/xml_text.h"
 
 namespace paxoscope::ui {
 

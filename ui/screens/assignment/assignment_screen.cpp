@@ -1,7 +1,7 @@
 #include "ui/screens/assignment/assignment_screen.h"
 
 #include "base/text.h"
-#include "scenarios/teaching/grading/submission.h"
+#include "grading/submission.h"
 #include "trace/text_pool.h"
 #include "ui/kit/open_menu.h"
 #include "ui/screens/assignment/attempt_source.h"

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "scenarios/engine/run/run_source.h"
+#include "engine/run/run_source.h"
 #include "ui/screens/assignment/student_attempt.h"
 
 namespace paxoscope::ui {

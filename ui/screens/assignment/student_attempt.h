@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/teaching/assignment/attempt.h"
-#include "scenarios/teaching/assignment/hand_in.h"
+#include "assignment/attempt.h"
+#include "assignment/hand_in.h"
 
 namespace paxoscope::ui {
 

@@ -4,8 +4,8 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/engine/debug/listings.h"
-#include "scenarios/teaching/grading/submission.h"
+#include "engine/debug/listings.h"
+#include "grading/submission.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/navigation.h"

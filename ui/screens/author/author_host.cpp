@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "scenarios/engine/file/writer.h"
+#include "engine/file/writer.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/author/field.h"

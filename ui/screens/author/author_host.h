@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "scenarios/teaching/lesson/play.h"
+#include "lesson/play.h"
 #include "ui/screens/author/screen.h"
 #include "ui/screens/common/run_player.h"
 

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/teaching/lesson/draft.h"
+#include "lesson/draft.h"
 
 namespace paxoscope::ui {
 

@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "scenarios/teaching/lesson/draft.h"
+#include "lesson/draft.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

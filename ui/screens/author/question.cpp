@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "scenarios/engine/file/writer.h"
+#include "engine/file/writer.h"
 #include "ui/kit/checkbox.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/author/field.h"

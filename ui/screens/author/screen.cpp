@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/run/experiment_file.h"
+#include "engine/run/experiment_file.h"
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/author/field.h"

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/analysis/story/prediction.h"
-#include "scenarios/teaching/lesson/draft.h"
+#include "analysis/story/prediction.h"
+#include "lesson/draft.h"
 #include "ui/chrome/topbar.h"
 #include "ui/kit/view.h"
 #include "ui/screens/author/edit_history.h"

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/teaching/lesson/draft.h"
+#include "lesson/draft.h"
 
 namespace paxoscope::ui {
 

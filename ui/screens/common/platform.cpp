@@ -1,7 +1,7 @@
 #include "ui/screens/common/platform.h"
 
 #include "base/text.h"
-#include "scenarios/teaching/reference/page_html.h"
+#include "reference/page_html.h"
 
 namespace paxoscope::ui {
 

@@ -9,8 +9,8 @@
 #include "ui/kit/view.h"
 
 namespace paxoscope {
-struct CounterexampleQuery;     // scenarios/engine/debug/counterexample.h
-struct CounterexampleProgress;  // scenarios/engine/debug/counterexample.h
+struct CounterexampleQuery;     // engine/debug/counterexample.h
+struct CounterexampleProgress;  // engine/debug/counterexample.h
 }  // namespace paxoscope
 
 namespace paxoscope::ui {

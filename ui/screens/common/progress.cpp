@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "base/words.h"
-#include "scenarios/teaching/exam/exam.h"
+#include "exam/exam.h"
 
 namespace paxoscope::ui {
 namespace {

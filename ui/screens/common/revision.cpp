@@ -1,6 +1,6 @@
 #include "ui/screens/common/revision.h"
 
-#include "scenarios/teaching/exam/lesson_practice.h"
+#include "exam/lesson_practice.h"
 
 namespace paxoscope::ui {
 namespace {

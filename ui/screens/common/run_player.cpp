@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/overloaded.h"
-#include "scenarios/engine/run/analysis/log_conflicts.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/properties/log_conflicts.h"
+#include "engine/run/run.h"
 #include "ui/chrome/control_bar.h"
 #include "ui/kit/widgets.h"
 

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/engine/run/run_source.h"
+#include "engine/run/run_source.h"
 #include "ui/chrome/playback.h"
 #include "ui/screens/common/screen.h"
 

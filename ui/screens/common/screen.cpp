@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <cmath>
 
-#include "scenarios/teaching/work/work_file.h"
 #include "ui/chrome/navigation.h"
 #include "ui/chrome/topbar.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
+#include "work/work_file.h"
 
 namespace paxoscope::ui {
 

@@ -6,13 +6,13 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/teaching/work/work_library.h"
 #include "ui/chrome/help_card.h"
 #include "ui/chrome/notice.h"
 #include "ui/chrome/topbar.h"
 #include "ui/screens/common/platform.h"
 #include "ui/screens/common/progress.h"
 #include "ui/views/timeline/timeline.h"
+#include "work/work_library.h"
 
 namespace paxoscope::ui {
 

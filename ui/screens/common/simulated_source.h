@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/engine/run/run.h"
-#include "scenarios/engine/run/run_source.h"
+#include "engine/run/run.h"
+#include "engine/run/run_source.h"
 
 namespace paxoscope::ui {
 

@@ -5,7 +5,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/engine/run/run_inputs.h"
+#include "engine/run/run_inputs.h"
 #include "ui/chrome/lab_menu.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/menus/cluster_sizes.h"

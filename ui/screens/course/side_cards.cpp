@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/reference/pages.h"
+#include "reference/pages.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/navigation.h"
 #include "ui/chrome/wrapped_text.h"

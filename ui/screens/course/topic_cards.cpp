@@ -5,7 +5,7 @@
 #include <numeric>
 
 #include "base/text.h"
-#include "scenarios/engine/run/run_inputs.h"
+#include "engine/run/run_inputs.h"
 #include "ui/chrome/topbar.h"
 #include "ui/chrome/wrapped_text.h"
 #include "ui/kit/widgets.h"

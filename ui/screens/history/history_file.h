@@ -6,7 +6,7 @@
 #include <string>
 
 #include "base/result.h"
-#include "scenarios/engine/history/checked_history.h"
+#include "engine/history_picture/checked_history.h"
 
 namespace paxoscope::ui {
 

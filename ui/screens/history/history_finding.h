@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/engine/history/checked_history.h"
+#include "engine/history_picture/checked_history.h"
 
 namespace paxoscope::ui {
 

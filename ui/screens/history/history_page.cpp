@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/history/history_html.h"
+#include "engine/history_picture/history_html.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/history/history_finding.h"
 #include "ui/views/history/history_view.h"

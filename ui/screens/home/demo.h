@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "ui/screens/common/run_player.h"
 
 namespace paxoscope::ui {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/engine/run/run_source.h"
+#include "engine/run/run_source.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/run/analysis/log_conflicts.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/properties/log_conflicts.h"
+#include "engine/run/run.h"
 #include "ui/screens/lab/run_stage.h"
 #include "ui/kit/magnified.h"
 #include "ui/kit/widgets.h"

@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/analysis/story/prediction.h"
+#include "analysis/story/prediction.h"
 #include "ui/screens/lesson/parts.h"
 
 namespace paxoscope::ui {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/file/emphasis.h"
+#include "engine/file/emphasis.h"
 #include "ui/chrome/wrapped_text.h"
 #include "ui/kit/widgets.h"
 

@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/analysis/story/comparison_story.h"
-#include "scenarios/analysis/story/step_text.h"
+#include "analysis/story/comparison_story.h"
+#include "analysis/story/step_text.h"
 #include "ui/kit/canvas.h"
 #include "ui/screens/lab/step_scene.h"
 

@@ -4,10 +4,10 @@
 #include <cmath>
 #include <utility>
 
+#include "analysis/availability/verdict_text.h"
+#include "analysis/story/told_story.h"
 #include "base/text.h"
-#include "scenarios/analysis/availability/verdict_text.h"
-#include "scenarios/analysis/story/told_story.h"
-#include "scenarios/engine/file/lesson_text.h"
+#include "engine/file/lesson_text.h"
 #include "ui/chrome/search/page_scroll.h"
 #include "ui/chrome/wrapped_text.h"
 #include "ui/kit/widgets.h"

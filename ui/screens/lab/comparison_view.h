@@ -6,7 +6,7 @@
 #include <string>
 #include <tuple>
 
-#include "scenarios/analysis/story/prediction.h"
+#include "analysis/story/prediction.h"
 #include "ui/screens/lab/beside.h"
 #include "ui/screens/lab/compared_side.h"
 #include "ui/screens/lab/decision_strip.h"

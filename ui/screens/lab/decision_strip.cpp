@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "analysis/availability/verdict_text.h"
+#include "analysis/causes/leader_history.h"
 #include "base/text.h"
-#include "scenarios/analysis/availability/verdict_text.h"
-#include "scenarios/analysis/causes/leader_history.h"
 #include "ui/kit/widgets.h"
 #include "view/named_text.h"
 

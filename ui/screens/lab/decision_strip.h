@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
+#include "analysis/facts/simulated_facts.h"
+#include "analysis/story/cluster_standing.h"
 #include "base/text.h"
-#include "scenarios/analysis/facts/simulated_facts.h"
-#include "scenarios/analysis/story/cluster_standing.h"
-#include "scenarios/engine/file/setup_edit.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/engine/run/experiment_file.h"
+#include "engine/file/setup_edit.h"
+#include "engine/file/writer.h"
+#include "engine/run/experiment_file.h"
 #include "ui/chrome/lab_menu.h"
 #include "view/named_text.h"
 

@@ -5,8 +5,8 @@
 #include <span>
 #include <string>
 
+#include "engine/run/run.h"
 #include "replica/subjects.h"
-#include "scenarios/engine/run/run.h"
 
 namespace paxoscope::ui {
 

@@ -4,17 +4,17 @@
 #include <chrono>
 #include <utility>
 
+#include "analysis/story/story.h"
 #include "base/overloaded.h"
 #include "base/sort_items.h"
 #include "base/text.h"
-#include "scenarios/analysis/story/story.h"
-#include "scenarios/engine/debug/breakpoints.h"
-#include "scenarios/engine/debug/counterexample.h"
-#include "scenarios/engine/debug/counterexample_script.h"
-#include "scenarios/engine/file/setup_edit.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/engine/recording/event_store.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/debug/breakpoints.h"
+#include "engine/debug/counterexample.h"
+#include "engine/debug/counterexample_script.h"
+#include "engine/file/setup_edit.h"
+#include "engine/file/writer.h"
+#include "engine/recording/event_store.h"
+#include "engine/run/run.h"
 #include "ui/views/tools/algorithm/code_listing.h"
 #include "view/server_names.h"
 

@@ -4,12 +4,12 @@
 #include <utility>
 
 #include "base/text.h"
+#include "engine/file/ignored_settings.h"
+#include "engine/file/setup_edit.h"
+#include "engine/file/warnings.h"
+#include "engine/run/comparable_scenario.h"
 #include "protocols.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/file/ignored_settings.h"
-#include "scenarios/engine/file/setup_edit.h"
-#include "scenarios/engine/file/warnings.h"
-#include "scenarios/engine/run/comparable_scenario.h"
 #include "ui/kit/view.h"
 #include "ui/screens/common/simulated_source.h"
 #include "ui/screens/lab/demonstrations.h"

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/engine/run/run_source.h"
+#include "engine/run/run_source.h"
 #include "ui/screens/lab/previous_runs.h"
 
 namespace paxoscope::ui {

@@ -3,15 +3,15 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/story/story_slides.h"
 #include "base/assert.h"
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "scenarios/analysis/story/story_slides.h"
-#include "scenarios/engine/file/setup_edit.h"
-#include "scenarios/engine/link/link.h"
-#include "scenarios/engine/recording/recording.h"
-#include "scenarios/engine/run/experiment_file.h"
-#include "scenarios/teaching/lesson/story_lesson.h"
+#include "engine/file/setup_edit.h"
+#include "engine/link/link.h"
+#include "engine/recording/recording.h"
+#include "engine/run/experiment_file.h"
+#include "lesson/story_lesson.h"
 #include "trace/text_pool.h"
 #include "ui/chrome/control_bar.h"
 #include "ui/chrome/lab_menu.h"

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/engine/recording/recording.h"
+#include "engine/recording/recording.h"
 #include "ui/screens/common/run_player.h"
 #include "ui/views/recording/live/live_view.h"
 

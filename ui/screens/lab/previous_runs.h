@@ -4,7 +4,7 @@
 #include <memory>
 #include <vector>
 
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 
 namespace paxoscope::ui {
 

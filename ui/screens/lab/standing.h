@@ -5,9 +5,9 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/engine/run/analysis/downtime.h"
-#include "scenarios/engine/run/run.h"
-#include "scenarios/engine/run/analysis/scores.h"
+#include "engine/run/properties/downtime.h"
+#include "engine/run/run.h"
+#include "engine/run/properties/scores.h"
 
 namespace paxoscope::ui {
 

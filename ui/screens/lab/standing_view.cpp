@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "analysis/availability/run_outcome.h"
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/analysis/availability/run_outcome.h"
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/timeline/timeline.h"

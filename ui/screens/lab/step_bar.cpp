@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <cmath>
 
+#include "analysis/subjects/describe_subject.h"
 #include "base/text.h"
+#include "engine/recording/recording.h"
+#include "engine/run/run.h"
 #include "kinds/kinds.h"
-#include "scenarios/analysis/subjects/describe_subject.h"
-#include "scenarios/engine/recording/recording.h"
-#include "scenarios/engine/run/run.h"
 #include "trace/text_pool.h"
 #include "ui/kit/bar_button.h"
 #include "ui/screens/lab/step_text.h"

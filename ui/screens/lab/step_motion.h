@@ -5,7 +5,7 @@
 #include <span>
 #include <vector>
 
-#include "scenarios/analysis/story/step_messages.h"
+#include "analysis/story/step_messages.h"
 
 namespace paxoscope::ui {
 

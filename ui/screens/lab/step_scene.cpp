@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/file/emphasis.h"
+#include "engine/file/emphasis.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/common/server_following.h"
 

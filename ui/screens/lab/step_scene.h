@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "scenarios/analysis/subjects/describe_subject.h"
+#include "analysis/subjects/describe_subject.h"
 #include "ui/screens/lab/step_motion.h"
 #include "ui/views/cluster/stage.h"
 #include "ui/views/subjects/subject_view.h"

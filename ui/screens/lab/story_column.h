@@ -3,8 +3,8 @@
 
 #include <span>
 
-#include "scenarios/analysis/story/step_text.h"
-#include "scenarios/analysis/story/suggestions.h"
+#include "analysis/story/step_text.h"
+#include "analysis/story/suggestions.h"
 #include "ui/chrome/subject_bars.h"
 #include "ui/chrome/wrapped_text.h"
 #include "ui/views/subjects/choice_cards.h"

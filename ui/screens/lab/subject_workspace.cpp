@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/run/experiment_file.h"
+#include "engine/run/experiment_file.h"
 #include "ui/chrome/control_bar.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/magnified.h"

@@ -7,10 +7,10 @@
 #include <tuple>
 #include <vector>
 
-#include "scenarios/analysis/story/step_text.h"
-#include "scenarios/analysis/story/story_cursor.h"
-#include "scenarios/analysis/story/suggestions.h"
-#include "scenarios/analysis/subjects/describe_subject.h"
+#include "analysis/story/step_text.h"
+#include "analysis/story/story_cursor.h"
+#include "analysis/story/suggestions.h"
+#include "analysis/subjects/describe_subject.h"
 #include "ui/chrome/layout.h"
 #include "ui/chrome/phone.h"
 #include "ui/chrome/subject_bars.h"

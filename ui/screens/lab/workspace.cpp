@@ -4,7 +4,7 @@
 #include <cmath>
 #include <utility>
 
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "ui/chrome/control_bar.h"
 #include "ui/chrome/tabs.h"
 #include "ui/chrome/time_bar.h"

@@ -2,7 +2,7 @@
 // logs.
 #pragma once
 
-#include "scenarios/teaching/lesson/play.h"
+#include "lesson/play.h"
 #include "ui/screens/lesson/look.h"
 #include "ui/views/subjects/focus/focus_view.h"
 

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/engine/run/analysis/log_ballots.h"
+#include "engine/run/properties/log_ballots.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/lesson_words.h"
 #include "ui/views/cluster/shop_view.h"

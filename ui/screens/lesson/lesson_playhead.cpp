@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "scenarios/teaching/lesson/step_observation.h"
+#include "lesson/step_observation.h"
 #include "ui/screens/lesson/traitor_tools.h"
 
 namespace paxoscope::ui {

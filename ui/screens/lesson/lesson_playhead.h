@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/teaching/lesson/play.h"
+#include "lesson/play.h"
 
 namespace paxoscope::ui {
 

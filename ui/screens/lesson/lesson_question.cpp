@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/teaching/lesson/draft.h"
+#include "lesson/draft.h"
 
 namespace paxoscope::ui {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/lesson/play.h"
+#include "lesson/play.h"
 #include "ui/screens/lesson/parts.h"
 
 namespace paxoscope::ui {

@@ -5,8 +5,8 @@
 #include "base/ascii.h"
 #include "base/quantity.h"
 #include "base/text.h"
+#include "exam/lesson_practice.h"
 #include "scenarios/builtin.h"
-#include "scenarios/teaching/exam/lesson_practice.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/screens/lesson/traitor_tools.h"
 

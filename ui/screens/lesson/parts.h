@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/lesson/play.h"
+#include "lesson/play.h"
 #include "ui/chrome/topbar.h"
 #include "ui/screens/lesson/look.h"
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "scenarios/teaching/lesson/play.h"
+#include "lesson/play.h"
 #include "ui/screens/lesson/focus_layout.h"
 #include "ui/screens/lesson/lesson_picture.h"
 

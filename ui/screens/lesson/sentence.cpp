@@ -3,8 +3,8 @@
 
 #include "base/ascii.h"
 #include "base/text.h"
-#include "scenarios/engine/file/emphasis.h"
-#include "scenarios/engine/file/lesson_text.h"
+#include "engine/file/emphasis.h"
+#include "engine/file/lesson_text.h"
 #include "ui/kit/glyphs/line_breaks.h"
 #include "ui/screens/lesson/look.h"
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/teaching/lesson/play.h"
+#include "lesson/play.h"
 #include "ui/screens/lesson/parts.h"
 
 namespace paxoscope::ui {

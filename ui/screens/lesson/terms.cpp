@@ -4,9 +4,9 @@
 #include <set>
 
 #include "base/text.h"
-#include "scenarios/engine/file/lesson_text.h"
+#include "engine/file/lesson_text.h"
 #include "base/words.h"
-#include "scenarios/teaching/reference/glossary.h"
+#include "reference/glossary.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/look.h"

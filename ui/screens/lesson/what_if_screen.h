@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/lesson/what_if.h"
+#include "lesson/what_if.h"
 #include "ui/screens/lesson/parts.h"
 #include "ui/screens/lesson/sides.h"
 #include "ui/views/common/progress_watch.h"

@@ -5,7 +5,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/teaching/grading/gradebook.h"
+#include "grading/gradebook.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/screens/common/form.h"
 #include "ui/screens/practice/lesson_link.h"

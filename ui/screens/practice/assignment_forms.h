@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/grading/submission.h"
+#include "grading/submission.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "scenarios/teaching/exam/consistency_models.h"
+#include "exam/consistency_models.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/history/history_view.h"

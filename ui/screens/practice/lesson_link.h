@@ -1,8 +1,8 @@
 // The link from a wrong answer to the lesson that teaches the right one.
 #pragma once
 
+#include "exam/exam.h"
 #include "scenarios/builtin.h"
-#include "scenarios/teaching/exam/exam.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

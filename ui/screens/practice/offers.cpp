@@ -4,7 +4,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/teaching/exam/topic_exam.h"
+#include "exam/topic_exam.h"
 #include "ui/kit/checkbox.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"

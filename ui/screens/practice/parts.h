@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/exam/exam.h"
+#include "exam/exam.h"
 #include "ui/screens/lesson/parts.h"
 
 namespace paxoscope::ui {

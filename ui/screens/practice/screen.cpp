@@ -4,9 +4,9 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/teaching/exam/consistency_models.h"
-#include "scenarios/teaching/exam/new_views.h"
-#include "scenarios/teaching/exam/result_code.h"
+#include "exam/consistency_models.h"
+#include "exam/new_views.h"
+#include "exam/result_code.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/navigation.h"

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/exam/exam.h"
-#include "scenarios/teaching/grading/submission.h"
+#include "exam/exam.h"
+#include "grading/submission.h"
 #include "ui/screens/practice/parts.h"
 
 namespace paxoscope::ui {

@@ -1,7 +1,7 @@
 // The pictures of the practice questions on logical clocks and failure detectors.
 #pragma once
 
-#include "scenarios/teaching/exam/timeline_questions.h"
+#include "exam/timeline_questions.h"
 #include "ui/screens/lesson/look.h"
 
 namespace paxoscope::ui {

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/teaching/exam/new_views.h"
+#include "exam/new_views.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
 

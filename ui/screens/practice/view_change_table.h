@@ -1,7 +1,7 @@
 // The certificates of a question about PBFT's NewView, as a table.
 #pragma once
 
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

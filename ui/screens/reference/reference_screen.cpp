@@ -1,6 +1,6 @@
 #include "ui/screens/reference/reference_screen.h"
 
-#include "scenarios/teaching/reference/page_html.h"
+#include "reference/page_html.h"
 #include "ui/kit/draw.h"
 
 namespace paxoscope::ui {

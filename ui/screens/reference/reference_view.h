@@ -1,7 +1,7 @@
 // The reference on screen: a list of its pages beside the page that is open.
 #pragma once
 
-#include "scenarios/teaching/reference/pages.h"
+#include "reference/pages.h"
 #include "ui/chrome/search/page_scroll.h"
 
 namespace paxoscope::ui {

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "scenarios/teaching/diagram/column_layout.h"
-#include "scenarios/teaching/solve/solution.h"
+#include "diagram/column_layout.h"
+#include "solve/solution.h"
 
 namespace paxoscope::ui {
 

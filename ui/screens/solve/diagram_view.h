@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "scenarios/teaching/solve/solution.h"
+#include "solve/solution.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {

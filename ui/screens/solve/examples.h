@@ -3,7 +3,7 @@
 
 #include <array>
 
-#include "scenarios/teaching/solve/solution.h"
+#include "solve/solution.h"
 
 namespace paxoscope::ui {
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "scenarios/teaching/solve/solution.h"
+#include "solve/solution.h"
 #include "ui/views/timeline/spacetime/scene.h"
 
 namespace paxoscope::ui {

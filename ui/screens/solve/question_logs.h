@@ -1,7 +1,7 @@
 // Typed logs and acceptors, in the log view that the lab and the lessons use.
 #pragma once
 
-#include "scenarios/teaching/solve/solution.h"
+#include "solve/solution.h"
 #include "ui/views/logs/log_view.h"
 
 namespace paxoscope::ui {

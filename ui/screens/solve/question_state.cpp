@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "scenarios/teaching/solve/solve.h"
+#include "solve/solve.h"
 
 namespace paxoscope::ui {
 

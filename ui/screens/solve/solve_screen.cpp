@@ -5,15 +5,15 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/file/server_marks.h"
-#include "scenarios/engine/run/run.h"
-#include "scenarios/teaching/solve/question_link.h"
-#include "scenarios/teaching/solve/solution_runs.h"
-#include "scenarios/teaching/work/line_archive.h"
+#include "engine/file/server_marks.h"
+#include "engine/run/run.h"
+#include "solve/question_link.h"
+#include "solve/solution_runs.h"
 #include "ui/chrome/navigation.h"
 #include "ui/screens/solve/answer_card.h"
 #include "ui/screens/solve/examples.h"
 #include "view/describe_text.h"
+#include "work/line_archive.h"
 
 namespace paxoscope::ui {
 namespace {

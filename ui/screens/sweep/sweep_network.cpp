@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "ui/views/cluster/cluster_view.h"
 
 namespace paxoscope::ui {

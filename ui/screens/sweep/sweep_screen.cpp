@@ -5,9 +5,9 @@
 #include <cmath>
 #include <utility>
 
+#include "analysis/sweep/sweep_text.h"
 #include "base/text.h"
-#include "scenarios/analysis/sweep/sweep_text.h"
-#include "scenarios/engine/run/analysis/downtime.h"
+#include "engine/run/properties/downtime.h"
 #include "ui/chrome/wrapped_text.h"
 #include "ui/kit/checkbox.h"
 #include "ui/screens/sweep/sweep_network.h"

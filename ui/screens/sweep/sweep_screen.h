@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/analysis/sweep/sweep.h"
+#include "analysis/sweep/sweep.h"
 #include "ui/screens/common/form.h"
 #include "ui/screens/common/page_screen.h"
 

@@ -4,9 +4,9 @@
 #include <array>
 #include <cmath>
 
+#include "analysis/sweep/sweep_text.h"
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/analysis/sweep/sweep_text.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/common/verdict_chip.h"
 

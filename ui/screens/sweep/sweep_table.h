@@ -1,7 +1,7 @@
 // The table of a sweep's results, for the screen and for slides.
 #pragma once
 
-#include "scenarios/analysis/sweep/sweep_row.h"
+#include "analysis/sweep/sweep_row.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
+#include "assignment/goal.h"
+#include "assignment/log_lines.h"
+#include "assignment/ready_made.h"
 #include "base/text.h"
 #include "base/words.h"
+#include "engine/debug/counterexample_script.h"
 #include "protocols.h"
-#include "scenarios/engine/debug/counterexample_script.h"
-#include "scenarios/teaching/assignment/goal.h"
-#include "scenarios/teaching/assignment/log_lines.h"
-#include "scenarios/teaching/assignment/ready_made.h"
 
 namespace paxoscope::ui {
 namespace {

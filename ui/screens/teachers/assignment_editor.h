@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "replica/protocol_info.h"
-#include "scenarios/teaching/work/saved_assignment.h"
 #include "ui/screens/common/form.h"
+#include "work/saved_assignment.h"
 
 namespace paxoscope::ui {
 

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/teaching/assignment/class_results.h"
+#include "assignment/class_results.h"
 #include "ui/screens/common/form.h"
 #include "ui/screens/teachers/import_outcome.h"
 

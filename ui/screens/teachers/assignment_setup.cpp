@@ -2,10 +2,10 @@
 
 #include <utility>
 
+#include "assignment/log_lines.h"
+#include "assignment/referee.h"
 #include "base/text.h"
 #include "protocols.h"
-#include "scenarios/teaching/assignment/log_lines.h"
-#include "scenarios/teaching/assignment/referee.h"
 #include "ui/chrome/navigation.h"
 
 namespace paxoscope::ui {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/assignment/ready_made.h"
+#include "assignment/ready_made.h"
 #include "ui/screens/teachers/assignment_editor.h"
 
 namespace paxoscope::ui {

@@ -4,7 +4,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/teaching/exam/topic_exam.h"
+#include "exam/topic_exam.h"
 #include "ui/chrome/navigation.h"
 
 namespace paxoscope::ui {

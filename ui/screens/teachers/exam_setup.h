@@ -4,7 +4,7 @@
 #include <set>
 #include <string_view>
 
-#include "scenarios/teaching/grading/submission.h"
+#include "grading/submission.h"
 #include "ui/screens/common/form.h"
 
 namespace paxoscope::ui {

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/teaching/grading/import_ledger.h"
+#include "grading/import_ledger.h"
 #include "ui/screens/common/form.h"
 
 namespace paxoscope::ui {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/teaching/grading/gradebook.h"
+#include "grading/gradebook.h"
 #include "ui/screens/common/form.h"
 #include "ui/screens/teachers/import_outcome.h"
 

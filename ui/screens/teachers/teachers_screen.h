@@ -1,7 +1,7 @@
 // The page for teachers: setting exams and assignments, marking them, and teaching with lessons.
 #pragma once
 
-#include "scenarios/teaching/reference/search_documents.h"
+#include "reference/search_documents.h"
 #include "ui/screens/common/page_screen.h"
 #include "ui/screens/teachers/assignment_results.h"
 #include "ui/screens/teachers/assignment_setup.h"

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <string>
 
-#include "scenarios/teaching/work/work_library.h"
 #include "ui/chrome/search/page_scroll.h"
+#include "work/work_library.h"
 
 namespace paxoscope::ui {
 

@@ -7,8 +7,8 @@
 #include "base/plain_line.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "scenarios/teaching/work/saved_assignment.h"
-#include "scenarios/teaching/work/saved_run.h"
+#include "work/saved_assignment.h"
+#include "work/saved_run.h"
 
 namespace paxoscope::ui {
 namespace {

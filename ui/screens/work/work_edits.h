@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/teaching/work/work_library.h"
+#include "work/work_library.h"
 
 namespace paxoscope::ui {
 

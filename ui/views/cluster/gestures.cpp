@@ -1,6 +1,6 @@
 // Hands on the stage: who holds what, how it is drawn, what comes of letting go.
 #include "base/text.h"
-#include "scenarios/engine/file/setup_edit.h"
+#include "engine/file/setup_edit.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/names.h"
 #include "ui/kit/widgets.h"

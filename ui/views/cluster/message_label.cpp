@@ -7,7 +7,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/engine/run/analysis/log_ballots.h"
+#include "engine/run/properties/log_ballots.h"
 #include "ui/kit/draw.h"
 #include "ui/views/logs/byzantine_marks.h"
 #include "view/fields.h"

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/engine/debug/diagnosis.h"
-#include "scenarios/engine/debug/listings.h"
+#include "engine/debug/diagnosis.h"
+#include "engine/debug/listings.h"
 
 namespace paxoscope::ui {
 

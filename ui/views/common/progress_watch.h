@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "scenarios/analysis/availability/progress_text.h"
+#include "analysis/availability/progress_text.h"
 
 namespace paxoscope::ui {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <functional>
 
-#include "scenarios/teaching/assignment/assignment.h"
+#include "assignment/assignment.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

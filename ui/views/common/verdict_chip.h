@@ -1,7 +1,7 @@
 // The verdict on progress as a word with a shape, and the numbers that tie its explanation to the cluster.
 #pragma once
 
-#include "scenarios/analysis/availability/run_outcome.h"
+#include "analysis/availability/run_outcome.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

@@ -1,9 +1,9 @@
 #include "ui/views/figures/sheet.h"
 
 #include "base/text.h"
-#include "scenarios/teaching/exam/marked_html.h"
-#include "scenarios/engine/export/xml_text.h"
-#include "scenarios/teaching/lesson/play.h"
+#include "exam/marked_html.h"
+#include "engine/export/xml_text.h"
+#include "lesson/play.h"
 #include "ui/views/logs/certificates/certificate_view.h"
 #include "ui/views/cluster/shop_view.h"
 #include "ui/views/logs/entry_focus.h"

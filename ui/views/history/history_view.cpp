@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/teaching/exam/consistency_models.h"
-#include "scenarios/teaching/exam/exam.h"
+#include "exam/consistency_models.h"
+#include "exam/exam.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/history/sequential_check.h"
 #include "ui/views/logs/proposals.h"

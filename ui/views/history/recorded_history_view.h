@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "scenarios/engine/history/history_layout.h"
+#include "engine/history_picture/history_layout.h"
 #include "ui/kit/scroll.h"
 
 namespace paxoscope::ui {

@@ -7,9 +7,9 @@
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "engine/run/run.h"
 #include "history/live_history.h"
 #include "history/run_consistency.h"
-#include "scenarios/engine/run/run.h"
 #include "ui/kit/reveal.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/history/history_view.h"

@@ -4,7 +4,7 @@
 #include <cassert>
 #include <cmath>
 
-#include "scenarios/engine/run/analysis/log_conflicts.h"
+#include "engine/run/properties/log_conflicts.h"
 
 namespace paxoscope::ui {
 namespace {

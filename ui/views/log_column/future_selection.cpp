@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "scenarios/analysis/subjects/shadow_picture.h"
+#include "analysis/subjects/shadow_picture.h"
 #include "ui/kit/panel_id.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/logs/proposals.h"

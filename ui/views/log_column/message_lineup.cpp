@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/recording/recording.h"
+#include "engine/recording/recording.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/recording/tested_frame.h"

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "scenarios/engine/recording/tested_run.h"
+#include "engine/recording/tested_run.h"
 #include "ui/views/logs/log_view.h"
 
 namespace paxoscope::ui {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/engine/run/analysis/log_ballots.h"
+#include "engine/run/properties/log_ballots.h"
 #include "ui/kit/bar_button.h"
 #include "view/describe_text.h"
 #include "view/lookup.h"

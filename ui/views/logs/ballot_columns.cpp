@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/engine/run/analysis/log_ballots.h"
+#include "engine/run/properties/log_ballots.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"

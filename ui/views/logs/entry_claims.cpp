@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "engine/debug/diagnosis.h"
+#include "engine/run/properties/log_conflicts.h"
 #include "kinds/kinds.h"
 #include "protocols.h"
-#include "scenarios/engine/debug/diagnosis.h"
-#include "scenarios/engine/run/analysis/log_conflicts.h"
 #include "ui/views/logs/log_view.h"
 #include "view/difference.h"
 

@@ -1,8 +1,8 @@
 // What a picture shows of the servers' contents: the ends of their logs, or a single value.
 #pragma once
 
-#include "scenarios/engine/run/run.h"
-#include "scenarios/teaching/lesson/highlighted_entry.h"
+#include "engine/run/run.h"
+#include "lesson/highlighted_entry.h"
 #include "view/observation.h"
 
 namespace paxoscope::ui {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "base/text.h"
-#include "scenarios/engine/run/analysis/log_ballots.h"
+#include "engine/run/properties/log_ballots.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/engine/run/analysis/log_ballots.h"
+#include "engine/run/properties/log_ballots.h"
 #include "ui/kit/theme.h"
 
 namespace paxoscope::ui {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/file/typed_command.h"
+#include "engine/file/typed_command.h"
 #include "ui/kit/field_window.h"
 #include "ui/kit/fonts.h"
 #include "ui/kit/widgets.h"

@@ -3,8 +3,8 @@
 #include <array>
 
 #include "base/text.h"
-#include "scenarios/engine/file/setup_edit.h"
-#include "scenarios/engine/file/setup_reader.h"
+#include "engine/file/setup_edit.h"
+#include "engine/file/setup_reader.h"
 #include "ui/kit/values.h"
 #include "ui/views/cluster/regions/region_view.h"
 #include "ui/views/common/fields.h"

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/recording/recording.h"
+#include "engine/recording/recording.h"
 #include "trace/text_pool.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/scroll.h"

@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "scenarios/engine/recording/tested_run.h"
+#include "engine/recording/tested_run.h"
 #include "ui/kit/scroll.h"
 
 namespace paxoscope::ui {

@@ -9,7 +9,7 @@
 #include "base/ascii.h"
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/engine/recording/recording.h"
+#include "engine/recording/recording.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/recording/filter_box.h"

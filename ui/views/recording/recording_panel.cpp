@@ -5,7 +5,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/engine/recording/recording.h"
+#include "engine/recording/recording.h"
 #include "trace/text_pool.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"

@@ -2,9 +2,9 @@
 
 #include <string>
 
+#include "engine/debug/known_counterexamples.h"
+#include "engine/recording/recording.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/debug/known_counterexamples.h"
-#include "scenarios/engine/recording/recording.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {

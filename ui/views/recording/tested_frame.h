@@ -1,7 +1,7 @@
 // What the views need to know about a frame that shows a run of `paxoscope test`.
 #pragma once
 
-#include "scenarios/engine/recording/tested_run.h"
+#include "engine/recording/tested_run.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

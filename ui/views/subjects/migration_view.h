@@ -1,7 +1,7 @@
 // Draws the pieces in which a joining server fetches the log, and who sends each.
 #pragma once
 
-#include "scenarios/analysis/subjects/subject_picture.h"
+#include "analysis/subjects/subject_picture.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

@@ -1,7 +1,7 @@
 // Draws a line of text, epoch chips, server badges and quorum meters.
 #pragma once
 
-#include "scenarios/analysis/subjects/subject_picture.h"
+#include "analysis/subjects/subject_picture.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

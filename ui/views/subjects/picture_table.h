@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "scenarios/analysis/subjects/subject_picture.h"
+#include "analysis/subjects/subject_picture.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

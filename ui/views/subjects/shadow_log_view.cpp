@@ -4,8 +4,8 @@
 #include <cmath>
 #include <string>
 
+#include "analysis/subjects/shadow_picture.h"
 #include "base/text.h"
-#include "scenarios/analysis/subjects/shadow_picture.h"
 #include "ui/kit/transition.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/logs/log_cells.h"

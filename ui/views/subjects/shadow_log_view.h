@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "scenarios/analysis/subjects/subject_picture.h"
+#include "analysis/subjects/subject_picture.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

@@ -1,7 +1,7 @@
 // The large view of a subject: the values that decided the current step.
 #pragma once
 
-#include "scenarios/analysis/subjects/subject_picture.h"
+#include "analysis/subjects/subject_picture.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/checkbox.h"
 #include "ui/views/timeline/clocks/clock_diagram.h"

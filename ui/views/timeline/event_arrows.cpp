@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "scenarios/engine/recording/reported_messages.h"
+#include "engine/recording/reported_messages.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/timeline/spacetime/label_placer.h"

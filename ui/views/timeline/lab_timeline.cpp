@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/checkbox.h"
 #include "ui/kit/magnified.h"

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "base/text.h"
+#include "engine/run/run.h"
 #include "kinds/kinds.h"
-#include "scenarios/engine/run/run.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/common/progress_watch.h"
 #include "ui/views/recording/tested_frame.h"

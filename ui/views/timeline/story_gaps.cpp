@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "scenarios/engine/recording/recording.h"
+#include "engine/recording/recording.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/timeline/event_arrows.h"
 #include "ui/views/timeline/timeline.h"

@@ -2,7 +2,7 @@
 // those of the story, and they are squeezed so that the whole story is in view.
 #pragma once
 
-#include "scenarios/engine/recording/tested_run.h"
+#include "engine/recording/tested_run.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

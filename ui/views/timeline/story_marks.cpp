@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/recording/recording.h"
+#include "engine/recording/recording.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/recording/tested_frame.h"
 #include "ui/views/recording/verbatim_text.h"

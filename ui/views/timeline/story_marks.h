@@ -4,7 +4,7 @@
 #include <span>
 #include <vector>
 
-#include "scenarios/engine/recording/tested_run.h"
+#include "engine/recording/tested_run.h"
 #include "ui/views/timeline/spacetime/painter.h"
 #include "ui/views/timeline/spacetime/run_scene.h"
 

@@ -1,14 +1,14 @@
 // The Breakpoints tool: a checkbox for everything at which playing can pause.
-#include "scenarios/engine/debug/breakpoints.h"
+#include "engine/debug/breakpoints.h"
 
 #include <algorithm>
 #include <string>
 
 #include "base/text.h"
+#include "engine/debug/diagnosis.h"
+#include "engine/recording/recording.h"
+#include "engine/run/run.h"
 #include "protocols.h"
-#include "scenarios/engine/debug/diagnosis.h"
-#include "scenarios/engine/recording/recording.h"
-#include "scenarios/engine/run/run.h"
 #include "ui/kit/checkbox.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"

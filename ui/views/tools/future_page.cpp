@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "analysis/subjects/shadow_picture.h"
 #include "base/text.h"
-#include "scenarios/analysis/subjects/shadow_picture.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/names.h"
 #include "ui/kit/scroll.h"

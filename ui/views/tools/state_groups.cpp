@@ -9,7 +9,7 @@
 #include "base/quantity.h"
 #include "base/sort_items.h"
 #include "base/text.h"
-#include "scenarios/engine/run/watchpoint.h"
+#include "engine/run/watchpoint.h"
 #include "ui/kit/names.h"
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"

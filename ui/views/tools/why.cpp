@@ -3,7 +3,7 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/engine/recording/recording.h"
+#include "engine/recording/recording.h"
 #include "trace/text_pool.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/scroll.h"

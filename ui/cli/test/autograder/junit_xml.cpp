@@ -2,7 +2,7 @@
 #include <sstream>
 
 #include "base/words.h"
-#include "scenarios/engine/export/xml_text.h"
+#include "engine/export/xml_text.h"
 #include "ui/cli/test/autograder/grade_sheet.h"
 
 namespace paxoscope::command {

@@ -4,14 +4,14 @@
 #include <string>
 #include <utility>
 
+#include "engine/file/writer.h"
 #include "scenarios/builtin.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/teaching/work/saved_run.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/screens/common/revision.h"
 #include "ui/screens/lesson/host/figure_menu.h"
 #include "ui/screens/lesson/what_if_screen.h"
 #include "ui/views/figures/sheet.h"
+#include "work/saved_run.h"
 
 namespace paxoscope::ui {
 

@@ -7,7 +7,7 @@
 #include "base/address.h"
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/engine/file/setup_edit.h"
+#include "engine/file/setup_edit.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/regions/region_plan.h"
 

@@ -5,8 +5,8 @@
 
 #include "base/sort_items.h"
 #include "base/text.h"
+#include "engine/run/properties/log_ballots.h"
 #include "kinds/kinds.h"
-#include "scenarios/engine/run/analysis/log_ballots.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/logs/entry_claims.h"

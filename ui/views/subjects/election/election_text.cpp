@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "analysis/subjects/ballot_table.h"
 #include "base/text.h"
-#include "scenarios/analysis/subjects/ballot_table.h"
 #include "view/named_text.h"
 
 namespace paxoscope::ui {

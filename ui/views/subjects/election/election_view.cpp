@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "analysis/subjects/ballot_table.h"
 #include "base/text.h"
-#include "scenarios/analysis/subjects/ballot_table.h"
-#include "scenarios/engine/file/lesson_text.h"
+#include "engine/file/lesson_text.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/common/server_following.h"

@@ -6,7 +6,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/engine/run/analysis/failure_detection.h"
+#include "engine/run/properties/failure_detection.h"
 #include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
 #include "view/describe_text.h"

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <cmath>
 
+#include "analysis/subjects/shadow_picture.h"
+#include "analysis/subjects/step_picture.h"
+#include "engine/run/run.h"
 #include "protocols.h"
-#include "scenarios/analysis/subjects/shadow_picture.h"
-#include "scenarios/analysis/subjects/step_picture.h"
-#include "scenarios/engine/run/run.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/logs/certificates/certificate_layout.h"
 #include "ui/views/logs/certificates/certificate_view.h"

@@ -6,8 +6,8 @@
 #include <memory>
 #include <optional>
 
+#include "analysis/subjects/subject_picture.h"
 #include "replica/subjects.h"
-#include "scenarios/analysis/subjects/subject_picture.h"
 #include "ui/kit/view.h"
 #include "ui/views/logs/legend/legend.h"
 

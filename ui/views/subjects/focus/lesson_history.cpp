@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "analysis/subjects/history_order.h"
 #include "base/text.h"
-#include "scenarios/analysis/subjects/history_order.h"
-#include "scenarios/teaching/exam/consistency_models.h"
+#include "exam/consistency_models.h"
 #include "ui/kit/draw.h"
 #include "ui/views/history/history_view.h"
 #include "ui/views/subjects/subject_view.h"

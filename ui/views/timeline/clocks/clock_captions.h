@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/engine/run/analysis/logical_clocks.h"
+#include "engine/run/properties/logical_clocks.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "scenarios/teaching/diagram/clock_layout.h"
+#include "diagram/clock_layout.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/timeline/clocks/clock_captions.h"
 #include "ui/views/timeline/spacetime/message_arrows.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/engine/run/analysis/logical_clocks.h"
+#include "engine/run/properties/logical_clocks.h"
 #include "ui/kit/view.h"
 #include "ui/views/timeline/spacetime/scene.h"
 

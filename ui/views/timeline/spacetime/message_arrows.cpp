@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/recording/reported_messages.h"
+#include "engine/recording/reported_messages.h"
 #include "ui/kit/widgets.h"
 #include "view/message_text.h"
 

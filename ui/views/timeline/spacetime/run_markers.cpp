@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/run/mark_labels.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/mark_labels.h"
+#include "engine/run/run.h"
 #include "ui/kit/draw.h"
 #include "ui/views/timeline/spacetime/event_columns.h"
 #include "ui/views/timeline/spacetime/in_sight.h"

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "scenarios/engine/debug/listings.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/debug/listings.h"
+#include "engine/run/run.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/common/debug_state.h"
 

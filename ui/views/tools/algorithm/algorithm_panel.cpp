@@ -6,7 +6,7 @@
 
 #include "base/address.h"
 #include "base/text.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/common/debug_state.h"

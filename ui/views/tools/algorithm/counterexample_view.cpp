@@ -5,7 +5,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/common/debug_state.h"
 #include "view/describe_text.h"

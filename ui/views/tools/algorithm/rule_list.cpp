@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/text.h"
+#include "engine/run/run.h"
 #include "protocols.h"
-#include "scenarios/engine/run/run.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/common/debug_state.h"
 #include "ui/views/tools/algorithm/code_listing.h"

@@ -5,10 +5,10 @@
 #include <set>
 
 #include "base/text.h"
-#include "scenarios/engine/answers/answer_sheet.h"
-#include "scenarios/engine/file/server_marks.h"
-#include "scenarios/engine/run/proof_branch.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/answers/answer_sheet.h"
+#include "engine/file/server_marks.h"
+#include "engine/run/proof_branch.h"
+#include "engine/run/run.h"
 #include "ui/kit/names.h"
 #include "ui/kit/reveal.h"
 #include "ui/kit/scroll.h"

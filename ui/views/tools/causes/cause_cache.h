@@ -5,8 +5,8 @@
 #include <tuple>
 #include <vector>
 
-#include "scenarios/analysis/causes/entry_journey.h"
-#include "scenarios/analysis/causes/leader_history.h"
+#include "analysis/causes/entry_journey.h"
+#include "analysis/causes/leader_history.h"
 
 namespace paxoscope::ui {
 

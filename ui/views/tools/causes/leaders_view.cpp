@@ -5,10 +5,10 @@
 #include <span>
 #include <utility>
 
+#include "analysis/availability/progress_text.h"
+#include "analysis/causes/leader_text.h"
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/analysis/availability/progress_text.h"
-#include "scenarios/analysis/causes/leader_text.h"
 #include "ui/kit/names.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"

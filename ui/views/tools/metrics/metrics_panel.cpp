@@ -5,9 +5,9 @@
 #include <cmath>
 #include <memory>
 
+#include "analysis/metrics/experiment.h"
 #include "base/text.h"
-#include "scenarios/analysis/metrics/experiment.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "ui/kit/scroll.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/logs/proposals.h"

@@ -4,7 +4,7 @@
 #include <span>
 #include <string>
 
-#include "scenarios/analysis/metrics/metrics.h"
+#include "analysis/metrics/metrics.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

@@ -1,7 +1,7 @@
 // The card beside the plots: figures for the whole run, and the panel's buttons.
 #pragma once
 
-#include "scenarios/analysis/metrics/experiment.h"
+#include "analysis/metrics/experiment.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {

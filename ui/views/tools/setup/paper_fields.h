@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "scenarios/engine/debug/listings.h"
+#include "engine/debug/listings.h"
 #include "ui/views/common/fields.h"
 
 namespace paxoscope::ui {

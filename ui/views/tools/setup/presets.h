@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "scenarios/engine/file/setup_edit.h"
+#include "engine/file/setup_edit.h"
 #include "ui/views/common/fields.h"
 
 namespace paxoscope::ui {

@@ -5,10 +5,10 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "engine/file/setup_edit.h"
+#include "engine/file/writer.h"
+#include "engine/run/run.h"
 #include "protocols.h"
-#include "scenarios/engine/file/setup_edit.h"
-#include "scenarios/engine/file/writer.h"
-#include "scenarios/engine/run/run.h"
 
 namespace paxoscope::ui {
 namespace {

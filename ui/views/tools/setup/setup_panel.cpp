@@ -5,12 +5,12 @@
 #include <utility>
 
 #include "base/text.h"
+#include "engine/file/lesson_text.h"
+#include "engine/file/setup_edit.h"
+#include "engine/file/setup_reader.h"
+#include "engine/run/run.h"
 #include "kinds/kinds.h"
 #include "protocols.h"
-#include "scenarios/engine/file/lesson_text.h"
-#include "scenarios/engine/file/setup_edit.h"
-#include "scenarios/engine/file/setup_reader.h"
-#include "scenarios/engine/run/run.h"
 #include "ui/kit/values.h"
 #include "ui/views/tools/setup/byzantine_fields.h"
 #include "ui/views/tools/setup/paper_fields.h"

@@ -6,9 +6,9 @@
 
 #include "base/text.h"
 #include "base/words.h"
-#include "check/log_feasibility.h"
-#include "scenarios/engine/file/lesson_text.h"
-#include "scenarios/engine/file/setup_reader.h"
+#include "engine/file/lesson_text.h"
+#include "engine/file/setup_reader.h"
+#include "feasibility/log_feasibility.h"
 #include "ui/kit/reveal.h"
 #include "view/describe_text.h"
 #include "view/named_text.h"

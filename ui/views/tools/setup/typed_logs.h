@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "engine/file/setup_edit.h"
 #include "notation/translator/log_reader.h"
 #include "replica/protocol_info.h"
-#include "scenarios/engine/file/setup_edit.h"
 #include "ui/views/common/fields.h"
 
 namespace paxoscope::ui {

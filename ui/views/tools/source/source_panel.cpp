@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "scenarios/engine/debug/source_lines.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/debug/source_lines.h"
+#include "engine/run/run.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/scroll.h"
 #include "ui/views/common/debug_state.h"

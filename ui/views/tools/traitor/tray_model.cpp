@@ -5,7 +5,7 @@
 #include "base/address.h"
 #include "base/quantity.h"
 #include "base/text.h"
-#include "scenarios/engine/run/run.h"
+#include "engine/run/run.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/names.h"
 #include "ui/kit/view.h"

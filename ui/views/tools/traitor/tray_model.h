@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/engine/run/run_types.h"
+#include "engine/run/run_types.h"
 #include "view/observation.h"
 
 namespace paxoscope::ui {

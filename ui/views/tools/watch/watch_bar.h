@@ -12,7 +12,7 @@ inline bool can_watch(const Frame& frame) {
   return (frame.run != nullptr || frame.recording != nullptr) && frame.debug != nullptr &&
          frame.task == nullptr;
 }
-/// Shows a server's value in the bar, if can_watch(). `target` is as in scenarios/engine/run/watchpoint.h.
+/// Shows a server's value in the bar, if can_watch(). `target` is as in engine/run/watchpoint.h.
 void watch_value(Context& context, ServerId server, std::string_view target);
 /// Draws the bar at the top of `area`, if something is watched. Returns its height.
 float draw_watch_bar(Context& context, const Rect& area);

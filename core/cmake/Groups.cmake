@@ -1,0 +1,33 @@
+# Enforces the order of the groups in include-roots.txt: a group's sources see only the include roots of the groups that it may use.
+# Sets PAXOSCOPE_ROOTS_OF_lab, and so on, to the group's own root and those others.
+paxoscope_read_list(lines include-roots.txt)
+foreach(line ${lines})
+  separate_arguments(used UNIX_COMMAND ${line})
+  list(POP_FRONT used directory)
+  cmake_path(GET directory FILENAME group)
+  set(PAXOSCOPE_ROOTS_OF_${group} ${PROJECT_SOURCE_DIR}/${directory})
+  foreach(other ${used})
+    if(NOT DEFINED PAXOSCOPE_ROOTS_OF_${other})
+      message(FATAL_ERROR "include-roots.txt lets ${group} use ${other}, which is not a group above it.")
+    endif()
+    list(GET PAXOSCOPE_ROOTS_OF_${other} 0 root)
+    list(APPEND PAXOSCOPE_ROOTS_OF_${group} ${root})
+  endforeach()
+endforeach()
+
+# paxoscope_roots_by_source(SOURCE…): for a target with sources of several groups, gives each source the roots of its own group.
+# A unit that joins several groups gets the roots of them all.
+function(paxoscope_roots_by_source)
+  foreach(source ${ARGN})
+    get_property(members SOURCE ${source} PROPERTY PAXOSCOPE_MEMBERS)
+    set(roots "")
+    foreach(file ${source} ${members})
+      file(RELATIVE_PATH file ${PROJECT_SOURCE_DIR} ${file})
+      if(file MATCHES "^core/([^/]+)/")
+        list(APPEND roots ${PAXOSCOPE_ROOTS_OF_${CMAKE_MATCH_1}})
+      endif()
+    endforeach()
+    list(REMOVE_DUPLICATES roots)
+    set_property(SOURCE ${source} PROPERTY INCLUDE_DIRECTORIES ${roots})
+  endforeach()
+endfunction()

@@ -1,0 +1,186 @@
+#include "testing/state_machine_test.h"
+
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+
+#include "base/plain_line.h"
+#include "base/quantity.h"
+#include "base/text.h"
+#include "default_protocols.h"
+#include "node/platform/private_file.h"
+#include "node_simulation/workload/case_shrinker.h"
+#include "protocols.h"
+#include "testing/simulation/application_case.h"
+#include "testing/simulation/crash_note.h"
+
+namespace paxoscope::simulation {
+namespace {
+
+namespace workload = native::sim::workload;
+
+Result<const Protocol<Payload>*> protocol_for(const StateMachineTestOptions& options, uint64_t seed) {
+  const std::string id = !options.protocol.empty() ? options.protocol
+                         : seed % 2 == 1           ? kDefaultProtocol
+                                                   : kDefaultServerProtocol;
+  std::string choices;
+  for (const Protocol<Payload>* protocol : server_protocols()) {
+    if (!protocol->info().traits.has_log) continue;
+    if (protocol->info().id == id) return protocol;
+    append_item(choices, ", ", protocol->info().id);
+  }
+  return fail(
+      concat("StateMachineTestOptions::protocol is ", quote(id), ", but must be one of: ", choices, "."));
+}
+
+/// Returns whether there is a file at `path` that differs from `text`.
+bool holds_other_text(const std::string& path, const std::string& text) {
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(path, ignored)) return false;
+  std::ifstream file(path, std::ios::binary);
+  return std::string(std::istreambuf_iterator<char>(file), {}) != text;
+}
+
+/// One seed's case and entries.
+class SeedTest {
+ public:
+  SeedTest(const detail::TestedApplication& application, const StateMachineTestOptions& options,
+           const Protocol<Payload>& protocol, uint64_t seed)
+      : application_(application),
+        options_(options),
+        case_(draw_application_case(protocol, seed)),
+        crash_note_(concat("test_state_machine: the program has crashed in seed ", case_.seed,
+                           ". To repeat it, pass the options ", replay(), ".\n")) {
+    Rng random(seed);
+    while (entries_.size() < case_.requests.size()) {
+      std::string& label = entries_.emplace_back(application.generate(random)).label;
+      label = label.empty() ? concat("entry ", entries_.size()) : plain_line(label);
+    }
+  }
+
+  TestOutcome run(TestCoverage& coverage) {
+    for (const detail::GeneratedEntry& entry : entries_)
+      if (!entry.survives_encoding)
+        return {
+            "encoding",
+            concat(
+                "The entry ", in_quotes(entry.label),
+                " is different after it has been encoded and decoded. Its fields() function must list every "
+                "member.\nTo repeat it, pass the options ",
+                replay(), ".\n"),
+            case_.seed};
+    ApplicationRun run = play(case_);
+    coverage.add(run.coverage);
+    if (!run.result.failure) return {};
+
+    const auto try_case = [&](const ServerCase& candidate) { return play(candidate).result; };
+    const ServerCase smallest =
+        workload::shrink_server_case(case_, run.result.failure->check, {.play = try_case});
+    const bool repeats = record(smallest, run) || record(case_, run);
+    return describe(run, repeats);
+  }
+
+ private:
+  [[nodiscard]] ApplicationRun play(const ServerCase& played,
+                                    const std::optional<TraceRequest>& trace = {}) const {
+    return play_application_case(played, application_, entries_, trace);
+  }
+
+  [[nodiscard]] std::string replay() const {
+    return concat("{.seeds = 1, .first_seed = ", case_.seed,
+                  options_.protocol.empty() ? "" : concat(", .protocol = \"", options_.protocol, "\""), "}");
+  }
+
+  /// Replaces `run` with a traced run of `played` that fails, and returns whether there is one. The story
+  /// needs the failing entry in advance, and a state machine that is not deterministic may fail elsewhere
+  /// each time.
+  bool record(const ServerCase& played, ApplicationRun& run) {
+    constexpr int kTries = 8;
+    bool has_failed = false;
+    for (int i = 0; i < kTries; ++i) {
+      const FailedEntry expected = run.failed;
+      ApplicationRun traced = play(played, TraceRequest{expected, replay()});
+      if (!traced.result.failure) continue;
+      run = std::move(traced);
+      has_failed = true;
+      if (run.failed == expected) break;
+    }
+    if (has_failed) case_ = played;
+    return has_failed;
+  }
+
+  [[nodiscard]] TestOutcome describe(const ApplicationRun& run, bool repeats) const {
+    constexpr size_t kMaxListed = 12;
+    const workload::Failure& failure = *run.result.failure;
+    const workload::CheckInfo& check = workload::info_of(failure.check);
+    TestOutcome outcome{check.id, "", case_.seed, run.failed.index};
+    std::string& report = outcome.report;
+    std::string difference;
+    for (const std::string& sentence : run.difference) difference += concat("  ", sentence, "\n");
+    report = concat("Seed ", case_.seed, " (", case_.protocol->info().name, ") failed the check '", check.id,
+                    "': ", plain_line(failure.text), ".\n", difference, failure.advice,
+                    failure.advice.empty() ? "" : "\n",
+                    repeats ? "The smallest run that failed again has " : "The run has ",
+                    quantity(case_.servers.size(), "server"), ", ",
+                    quantity(case_.requests.size(), "request"), ", ", quantity(case_.faults.size(), "fault"),
+                    " and ", quantity(case_.tasks.size(), "operator task"), ".");
+    if (!run.applied.empty()) report += run.applied.size() > kMaxListed ? " It ends with:" : " It applies:";
+    for (size_t i = run.applied.size() - std::min(run.applied.size(), kMaxListed); i < run.applied.size();
+         ++i)
+      report += concat("\n  index ", run.applied[i].first, ": ", entries_[run.applied[i].second].label);
+    report +=
+        repeats
+            ? concat("\nTo repeat it, pass the options ", replay(), ".\n")
+            : "\nThe failure did not repeat, so the state machine depends on something outside the run.\n";
+    if (repeats && !options_.directory.empty()) save(run.trace, outcome);
+    return outcome;
+  }
+
+  void save(const std::string& trace, TestOutcome& outcome) const {
+    std::error_code ignored;  // Writing the file then fails too.
+    std::filesystem::create_directories(options_.directory, ignored);
+    const std::string stem =
+        (std::filesystem::path(options_.directory) /
+         concat("failure-", outcome.check, "-", case_.protocol->info().id, "-", case_.seed))
+            .lexically_normal();
+    std::string path = stem + ".jsonl";
+    for (int number = 2; holds_other_text(path, trace); ++number) path = concat(stem, "-", number, ".jsonl");
+    if (native::platform::make_private(path) && std::ofstream(path, std::ios::binary) << trace << std::flush)
+      outcome.recording = path;
+    outcome.report += outcome.recording.empty()
+                          ? concat("Its recording could not be written to ", path, ".\n")
+                          : concat("To step through it: paxoscope-desktop ", path, "\n");
+  }
+
+  const detail::TestedApplication& application_;
+  const StateMachineTestOptions& options_;
+  ServerCase case_;
+  CrashNote crash_note_;
+  std::vector<detail::GeneratedEntry> entries_;
+};
+
+}  // namespace
+}  // namespace paxoscope::simulation
+
+namespace paxoscope::detail {
+
+TestOutcome test_application(const TestedApplication& application, const StateMachineTestOptions& options,
+                             bool entry_has_equality) {
+  if (options.seeds == 0) return {"usage", "StateMachineTestOptions::seeds must be at least 1."};
+  simulation::TestCoverage coverage{.entry_has_equality = entry_has_equality};
+  for (uint64_t count = 0; count < options.seeds; ++count) {
+    const uint64_t seed = options.first_seed + count;
+    const auto protocol = simulation::protocol_for(options, seed);
+    if (!protocol) return {"usage", protocol.error().text};
+    if (TestOutcome outcome = simulation::SeedTest(application, options, **protocol, seed).run(coverage);
+        !outcome)
+      return outcome;
+  }
+  if (coverage.applied == 0)
+    return {"usage", "No entry was applied, so nothing was tested. Does is_well_formed() refuse them all?"};
+  return {"", concat(quantity(options.seeds, "seed"), " passed, with ",
+                     quantity(coverage.applied, "entry", "entries"), " applied.\n",
+                     simulation::describe_coverage(coverage, application))};
+}
+
+}  // namespace paxoscope::detail

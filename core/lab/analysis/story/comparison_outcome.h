@@ -1,0 +1,39 @@
+// How the two sides of a comparison end, and the sentence that says how they differ.
+#pragma once
+
+#include <array>
+#include <string>
+
+#include "analysis/metrics/measured_run.h"
+
+namespace paxoscope {
+
+using SideNames = std::array<std::string, 2>;
+
+/// Measures copies of both sides up to the scenario's end, as the Metrics tool does.
+class ComparisonOutcome {
+ public:
+  explicit ComparisonOutcome(const Run& run);
+  ComparisonOutcome(const ComparisonOutcome&) = delete;
+  ComparisonOutcome& operator=(const ComparisonOutcome&) = delete;
+
+  /// Plays at most `max_events` more events of each side. Returns whether both have been measured.
+  bool advance(uint64_t max_events = UINT64_MAX);
+  [[nodiscard]] bool is_complete() const { return is_complete_; }
+  /// Requires is_complete().
+  [[nodiscard]] const RunMetrics& metrics(size_t side) const { return metrics_[side]; }
+
+ private:
+  std::array<MeasuredInputs, 2> inputs_;
+  std::array<MeasuredRun, 2> runs_;
+  std::array<bool, 2> has_ended_ = {};
+  std::array<RunMetrics, 2> metrics_;
+  bool is_complete_ = false;
+};
+
+/// Returns a sentence with each side's downtime and its cause, and another one if servers were added. `run`
+/// must be at rest. `reports` are the verdicts on its sides; without them, no cause is named.
+std::string compare_outcomes(const Run& run, const ComparisonOutcome& outcome, const SideNames& names,
+                             const std::array<const ProgressReport*, 2>& reports);
+
+}  // namespace paxoscope

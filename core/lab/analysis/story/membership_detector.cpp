@@ -1,0 +1,123 @@
+#include "analysis/story/membership_detector.h"
+
+#include <utility>
+
+#include "world/connectivity.h"
+#include "world/world.h"
+
+namespace paxoscope {
+
+void MembershipDetector::observe(const ServerChange& change, Milestones& found) {
+  const ServerFacts &before = change.before, &server = change.after;
+  const ClusterFacts& facts = change.cluster.facts();
+  const auto add = [&](Stage stage, ConfigurationId id, ServerSet servers = 0) {
+    found.push_back({.stage = stage,
+                     .server = server.id,
+                     .servers = servers,
+                     .index = change_index_,
+                     .configuration = id});
+  };
+  const std::vector<Configuration> known = facts.configurations(server.id);
+
+  if (server.facts.leads && server.disk.next != 0 && before.disk.next == 0) {
+    const LogIndex index =
+        !known.empty() && known.back().outgoing != 0 ? known.back().begins : server.disk.length;
+    // A new leader may have adopted the entry that is known already.
+    if (std::exchange(change_identity_, facts.identity(server.id, index)) != change_identity_ ||
+        change_identity_ == 0) {
+      change_index_ = index;
+      add(Stage::change_appended, 0, server.disk.next);
+    }
+  }
+
+  // A new leader may lack an uncommitted configuration, and later append another under the same ID.
+  if (server.facts.leads && !before.facts.leads && !known.empty() && known.back().id < newest_.id &&
+      !newest_.committed) {
+    newest_ = known.back();
+    awaits_commit_ = false;
+  }
+  for (const Configuration& next : known) {
+    if (next.id == newest_.id) newest_.committed |= next.committed;
+    if (next.id <= newest_.id) continue;
+    const Configuration previous = std::exchange(newest_, next);
+    if (previous.id == 0 || next.outgoing != 0) continue;
+    const ServerSet new_learners = next.learners & ~previous.learners;
+    awaits_commit_ = next.members != previous.members || previous.outgoing != 0 || new_learners == 0;
+    joined_ = 0;
+    if (awaits_commit_) {
+      concerned_ = previous.members | previous.outgoing | next.members;
+      add(Stage::configuration_begun, next.id, next.members);
+    } else {
+      add(Stage::learners_added, next.id, new_learners);
+    }
+  }
+  if (!known.empty() && known.back().id == newest_.id && known.back().committed &&
+      std::exchange(awaits_commit_, false))
+    add(Stage::configuration_committed, newest_.id, newest_.members);
+
+  const bool was_joining = before.facts.standing == Standing::joining;
+  if (server.facts.standing == Standing::joining && !was_joining)
+    add(Stage::fetch_started, server.facts.joins, change.cluster.running_where([&](const ServerFacts& one) {
+      return one.facts.standing == Standing::joining && one.facts.joins == server.facts.joins;
+    }));
+  if (server.facts.standing == Standing::member && was_joining) {
+    joined_ |= server_bit(server.id);
+    add(Stage::joined, server.facts.runs, joined_ & change.cluster.running_where([&](const ServerFacts& one) {
+      return one.facts.runs == server.facts.runs;
+    }));
+    observe_join(change, found.back());
+  }
+}
+
+void MembershipDetector::observe_join(const ServerChange& change, Milestone& joined) {
+  // A server forgets its pieces in the very event that brings the last of them.
+  const std::optional<MessageFacts>& last = change.cluster.step.delivered;
+  for (CatchUpPiece& piece : pieces_[joined.server])
+    if (!std::exchange(piece.done, true) && last) piece.donor = last->from;
+  for (const ServerId id : servers_in(joined.servers))
+    if (!pieces_[id].empty()) joined.migrations.push_back({id, pieces_[id]});
+}
+
+void MembershipDetector::conclude(const ClusterChange& change, Milestones& found) {
+  for (const ServerId id : servers_in(change.step.touched))
+    if (const ServerFacts* server = change.running(id);
+        server != nullptr && server->facts.standing == Standing::joining)
+      pieces_[id] = change.facts().describe(id).catch_up;
+  if (const auto chosen = change_index_ != 0 ? change.replay.chosen_at(change_index_) : std::nullopt) {
+    if (chosen->identity == change_identity_ && chosen->by != 0)
+      found.push_back({.stage = Stage::change_chosen, .servers = chosen->by, .index = change_index_});
+    change_index_ = 0;
+  }
+  if (change.facts().world() == nullptr) return;
+  observe_request(change, found);
+  observe_spread(change, found);
+}
+
+void MembershipDetector::observe_request(const ClusterChange& change, Milestones& found) {
+  const FactsStep& step = change.step;
+  if (step.action && step.action->kind == ActionKind::reconfigure && step.futures.empty()) {
+    requested_at_ = change.facts().world()->touched();
+    requested_ = step.action->groups.front();
+  }
+  if (requested_at_ == 0 || !contains(step.touched, requested_at_)) return;
+  const ServerFacts* leader = change.running(requested_at_);
+  if (leader != nullptr && leader->aims.wants != 0) return;
+  if (change.facts().newest_configuration(requested_at_).members != requested_)
+    found.push_back({.stage = Stage::change_abandoned, .server = requested_at_, .servers = requested_});
+  requested_at_ = 0;
+}
+
+void MembershipDetector::observe_spread(const ClusterChange& change, Milestones& found) {
+  if (concerned_ == 0 || !newest_.committed || change.is_busy(concerned_, concerned_)) return;
+  const Connectivity network(*change.facts().world());
+  ServerSet in_reach = change.running_where([&](const ServerFacts& server) {
+    return server.facts.joins != 0 || change.facts().newest_configuration(server.id).id >= newest_.id;
+  });
+  for (ServerSet before = 0; std::exchange(before, in_reach) != in_reach;)
+    for (const ServerId id : servers_in(network.running()))
+      if ((network.heard_by(id) & in_reach) != 0) in_reach |= server_bit(id);
+  if (const ServerSet unaware = std::exchange(concerned_, 0) & network.running() & ~in_reach)
+    found.push_back({.stage = Stage::change_unheard, .servers = unaware, .configuration = newest_.id});
+}
+
+}  // namespace paxoscope

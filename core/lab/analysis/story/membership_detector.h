@@ -1,0 +1,35 @@
+// Follows changes of the membership.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+#include "analysis/story/cluster_change.h"
+
+namespace paxoscope {
+
+class MembershipDetector {
+ public:
+  /// Call this for each server that an event has changed, and then conclude().
+  void observe(const ServerChange& change, Milestones& found);
+  void conclude(const ClusterChange& change, Milestones& found);
+
+ private:
+  void observe_join(const ServerChange& change, Milestone& joined);
+  void observe_request(const ClusterChange& change, Milestones& found);
+  void observe_spread(const ClusterChange& change, Milestones& found);
+
+  Configuration newest_ = {};  ///< The newest one in any log. Its ID is 0 before the first call.
+  LogIndex change_index_ = 0;  ///< Where the latest change was appended, until that index is chosen.
+  uint64_t change_identity_ = 0;
+  bool awaits_commit_ = false;
+  ServerSet joined_ = 0;                                  ///< These have fetched the log for `newest_`.
+  std::map<ServerId, std::vector<CatchUpPiece>> pieces_;  ///< As each joining server last had them.
+  ServerSet concerned_ = 0;  ///< The members before and after the latest change, until it has spread.
+  /// A change that no future stands for exists only in the memory of this leader, until it is in a log.
+  ServerId requested_at_ = 0;
+  ServerSet requested_ = 0;
+};
+
+}  // namespace paxoscope

@@ -1,0 +1,148 @@
+#include "analysis/story/milestone_finder.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "analysis/availability/trial_pace.h"
+
+namespace paxoscope {
+namespace {
+
+auto role_facts(const ServerFacts& server) {
+  return std::tie(server.is_running, server.facts.promised, server.facts.leads, server.facts.runs,
+                  server.facts.standing, server.aims.follows, server.aims.stands, server.aims.suspects,
+                  server.aims.wants, server.disk.next, server.disk.members);
+}
+
+auto log_facts(const ServerFacts& server) {
+  return std::tie(server.facts.decided, server.disk.decided, server.disk.length, server.disk.last,
+                  server.accepted);
+}
+
+std::vector<ServerSet> group_alike(const std::vector<ServerFacts>& servers) {
+  std::vector<ServerSet> groups;
+  ServerSet grouped = 0;
+  for (const ServerFacts& first : servers) {
+    if (contains(grouped, first.id)) continue;
+    ServerSet& group = groups.emplace_back();
+    for (const ServerFacts& other : servers)
+      if (other.is_running == first.is_running && other.facts.promised == first.facts.promised &&
+          other.facts.leads == first.facts.leads && other.facts.standing == first.facts.standing &&
+          log_facts(other) == log_facts(first))
+        group |= server_bit(other.id);
+    grouped |= group;
+  }
+  return groups;
+}
+
+}  // namespace
+
+MilestoneFinder::MilestoneFinder(const ObservedRun& run, const SubjectCatalogue& catalogue)
+    : catalogue_(&catalogue), replay_(run.replay()) {
+  Milestones initial;  // The initial state is no step of the run.
+  const FactsStep step{.touched = replay().facts().servers()};
+  observe_servers(step, initial);
+  const ClusterChange change{catalogue, replay(), step, servers_};
+  catch_ups_.conclude(change, elections_.leader(), initial);
+  entries_.conclude(change, elections_.leader(), initial);
+  update_pace();
+}
+
+void MilestoneFinder::update_pace() {
+  constexpr TimeUs kCalmPeriods = 20;
+  const World* world = replay().facts().world();
+  if (world != nullptr) period_us_ = trial_pace(*world).period_us;
+  calm_us_ = kCalmPeriods * period_us_;
+  has_clients_ = false;
+  if (world == nullptr) return;
+  for (const World::Client& client : world->clients()) {
+    if (client.gone) continue;
+    has_clients_ = true;
+    // A client may have to time out at several servers before it finds one that answers.
+    calm_us_ = std::max(calm_us_, client.config.think_us + client.config.every_us +
+                                      client.config.timeout_us * std::ssize(world->hosts()));
+  }
+}
+
+bool MilestoneFinder::observe_servers(const FactsStep& step, Milestones& found) {
+  const ClusterChange cluster{*catalogue_, replay(), step, servers_};
+  bool has_changed = false;
+  Milestones unchanged;
+  for (const ServerId id : servers_in(step.touched)) {
+    auto known =
+        std::find_if(servers_.begin(), servers_.end(), [&](const ServerFacts& one) { return one.id == id; });
+    if (known == servers_.end()) known = servers_.insert(known, {.id = id});
+    const ServerFacts before = *known, after = cluster.facts().server(id);
+    known->is_running = after.is_running;
+    if (!after.is_running) continue;
+    *known = after;
+    const bool has_same_role = role_facts(before) == role_facts(after);
+    if (has_same_role && log_facts(before) == log_facts(after) && cluster.facts().world() != nullptr)
+      continue;
+    has_changed = has_changed || !has_same_role || !has_clients_;
+    Milestones& sink = contains(step.introduced, id) ? unchanged : found;
+    elections_.observe({cluster, before, *known}, sink);
+    membership_.observe({cluster, before, *known}, sink);
+  }
+  return has_changed;
+}
+
+bool MilestoneFinder::advance(Milestones& found) {
+  const RunMoment previous = now();
+  const std::optional<FactsStep> step = replay_->advance();
+  if (!step) return false;
+  const RunMoment moment = now();
+  if (moment.time_us != previous.time_us) previous_instant_ = previous;
+  const size_t first = found.size();
+  const uint32_t election = elections_.election();
+  if (step->is_violation) found.push_back({.stage = Stage::violation});
+  if (step->has_remark) found.push_back({.stage = Stage::remark, .is_scripted = true});
+  if (step->is_action) {
+    const Epoch& leader = elections_.leader();
+    const auto leads = [&](const ServerFacts& server) {
+      return server.is_running && server.facts.leads == leader;
+    };
+    found.push_back({.stage = Stage::action,
+                     .other = std::any_of(servers_.begin(), servers_.end(), leads) ? leader.owner : 0,
+                     .servers = step->action ? server_bit(step->action->a) : 0,
+                     .is_scripted = step->is_scripted,
+                     .action = step->action});
+    update_pace();
+  }
+  const bool has_changed = observe_servers(*step, found);
+  const ClusterChange change{*catalogue_, replay(), *step, servers_};
+  elections_.conclude(change, found);
+  catch_ups_.conclude(change, elections_.leader(), found);
+  entries_.conclude(change, elections_.leader(), found);
+  membership_.conclude(change, found);
+
+  for (Milestone& milestone : std::span(found).subspan(first)) {
+    // A server notices a missed round only as that ends, so the evidence is in the state before.
+    const RunMoment& at = milestone.stage == Stage::leader_missed ? previous_instant_ : moment;
+    milestone.event = at.event;
+    milestone.time_us = at.time_us;
+    milestone.alike = &milestone == &found[first] ? group_alike(servers_) : found[first].alike;
+    if (milestone.election == 0) milestone.election = election;
+    if (!milestone.is_routine || milestone.stage == Stage::client_served) milestone_us_ = moment.time_us;
+  }
+  if (has_changed || milestone_us_ == moment.time_us) {
+    settled_.reset();
+    change_us_ = moment.time_us;
+  } else if (!settled_ && (replay().in_flight().empty() || moment.time_us - change_us_ > period_us_)) {
+    settled_ = moment;
+  }
+  return true;
+}
+
+bool MilestoneFinder::awaits_message() const {
+  const World* world = replay().facts().world();
+  const std::span<const MessageFacts> messages = replay().in_flight();
+  return std::any_of(messages.begin(), messages.end(), [&](const MessageFacts& message) {
+    const World::Host* receiver = world->host(message.to);
+    return message.sent_us <= milestone_us_ + period_us_ && receiver != nullptr &&
+           receiver->status == ServerStatus::up;
+  });
+}
+
+}  // namespace paxoscope

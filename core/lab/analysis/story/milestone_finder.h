@@ -1,0 +1,67 @@
+// Replays a run event by event, and collects everything that its story could tell.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "analysis/facts/observed_run.h"
+#include "analysis/story/catch_up_detector.h"
+#include "analysis/story/election_detector.h"
+#include "analysis/story/entry_detector.h"
+#include "analysis/story/membership_detector.h"
+#include "base/copied.h"
+
+namespace paxoscope {
+
+struct RunMoment {
+  uint64_t event = 0;
+  TimeUs time_us = 0;
+};
+
+/// A value: a copy continues from the same event.
+class MilestoneFinder {
+ public:
+  /// The run and the catalogue must outlive the finder and its copies.
+  MilestoneFinder(const ObservedRun& run, const SubjectCatalogue& catalogue);
+
+  /// Replays one more event, and appends its milestones. They may be about a slightly earlier event. Returns
+  /// false at the end of the run.
+  bool advance(Milestones& found);
+
+  [[nodiscard]] const RunReplay& replay() const { return *replay_; }
+  [[nodiscard]] RunMoment now() const { return {replay().facts().event(), replay().facts().now_us()}; }
+  /// Returns the unit of time for "at once" and "for a long time": about an election timeout, or more while
+  /// links or disks are slow.
+  [[nodiscard]] TimeUs period_us() const { return period_us_; }
+  /// Returns how long nothing must happen before the cluster counts as settled.
+  [[nodiscard]] TimeUs calm_us() const { return calm_us_; }
+  /// Returns whether a message from the time of the latest milestone is still on its way.
+  [[nodiscard]] bool awaits_message() const;
+  /// Returns whether the latest milestone is that long ago.
+  [[nodiscard]] bool is_quiet() const { return now().time_us - milestone_us_ >= calm_us_; }
+  /// Returns the first quiet moment after the latest change of any server's state, or else now().
+  [[nodiscard]] RunMoment settled() const { return settled_.value_or(now()); }
+
+ private:
+  /// Returns whether a server has changed in more than its timers and the background clients' entries.
+  bool observe_servers(const FactsStep& step, Milestones& found);
+  void update_pace();
+
+  const SubjectCatalogue* catalogue_;
+  Copied<RunReplay> replay_;
+  std::vector<ServerFacts> servers_;
+  ElectionDetector elections_;
+  CatchUpDetector catch_ups_;
+  EntryDetector entries_;
+  MembershipDetector membership_;
+  TimeUs period_us_ = 100'000;  ///< A recording does not say, so it keeps this usual timeout.
+  TimeUs calm_us_ = 0;
+  bool has_clients_ = false;
+  RunMoment previous_instant_;  ///< The last event at an earlier time than now().
+  TimeUs milestone_us_ = 0;     ///< The time of the latest milestone.
+  TimeUs change_us_ = 0;
+  std::optional<RunMoment> settled_;
+};
+
+}  // namespace paxoscope

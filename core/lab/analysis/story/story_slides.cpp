@@ -1,0 +1,132 @@
+#include "analysis/story/story_slides.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "analysis/story/told_story.h"
+#include "base/text.h"
+#include "engine/file/step_reader.h"
+
+namespace paxoscope {
+namespace {
+
+StepView view_of(Subject subject, const Observation& seen) {
+  switch (subject) {
+    case Subject::election:
+      return seen.has_ballot_election ? StepView::election : StepView::leader_change;
+    case Subject::leader_change:
+      return StepView::leader_change;
+    case Subject::futures:
+      return StepView::shadow_log;
+    case Subject::reconfiguration:
+      return StepView::configurations;
+    case Subject::logs:
+    case Subject::count:
+      break;
+  }
+  return StepView::logs;
+}
+
+/// Returns a slide for the run's present moment. `label` is its title if the headline is too long for one.
+ToldMoment slide_of(const Run& run, ToldStep told, const std::string& label) {
+  constexpr size_t kMaxTitle = 96;  // The marks around commands take some of kMaxTitleBytes.
+  std::string text;
+  if (told.headline.size() > kMaxTitle)
+    text = std::exchange(told.headline, label.size() > kMaxTitle ? "Next step" : label);
+  if (told.headline.ends_with('.')) told.headline.pop_back();
+  append_sentences(text, told.reason);
+  append_sentences(text, told.remark);
+  if (text.size() > kMaxTextBytes / 2) text = first_sentence_of(text);
+  ToldMoment moment{run.event(), {}};
+  moment.words.title = std::move(told.headline);
+  moment.words.text = std::move(text);
+  return moment;
+}
+
+/// Extends the run until a lesson can stand still just after `time_us`.
+Result<void> make_room(Run& run, TimeUs time_us) {
+  while (time_us >= run.end_us())
+    if (Result<void> extended = run.extend(); !extended) return extended;
+  return {};
+}
+
+Result<std::vector<ToldMoment>> slides_of_run(Run& run, const StepChoice& choice) {
+  StoryCursor cursor(run.simulation(), *run.simulation().protocol().info().subjects, choice.first_us);
+  cursor.advance(UINT64_MAX);
+  if (const Result<void> room = make_room(run, cursor.story().steps().back().time_us); !room)
+    return fail(room.error().text);
+  cursor.advance(UINT64_MAX);
+  std::vector<ToldMoment> slides;
+  Subject view = choice.subject.value_or(Subject::logs);
+  for (const StoryStep* step : cursor.stops(choice.subject)) {
+    run.seek(step->event);
+    ToldStep told = tell_step_of(run, cursor.story(), *step, choice.subject);
+    if (const Milestone* rest = step->find(Stage::rest); rest != nullptr && rest->rest == Rest::settled)
+      told.headline = "How it ends";  // A student cannot act.
+    if (!choice.subject) view = told.subject.value_or(view);
+    ToldMoment slide = slide_of(run, told, step_label(cursor.story(), *step, choice.subject));
+    slide.words.view = view_of(view, run.observe({1, 0}));
+    // Rest may share its event with the step before.
+    if (!slides.empty() && slides.back().event == slide.event) slide.later_us = step->time_us + 1;
+    slides.push_back(std::move(slide));
+  }
+  return slides;
+}
+
+/// Returns the headline of the first side that has a step, and everything else as the reason.
+ToldStep tell_stop(const Run& run, const ComparisonStory& story, const ComparisonStory::Stop& stop,
+                   const StepChoice& choice, const SideNames& names) {
+  std::array<ToldStep, 2> told;
+  for (const size_t side : {0U, 1U})
+    if (stop.steps[side] != nullptr)
+      told[side] = tell_step_of(side_of(run, side), story.story(side), *stop.steps[side], choice.subject);
+  if (told[0].headline == told[1].headline) return told[0];
+  const size_t first = stop.steps[0] != nullptr ? 0 : 1;
+  ToldStep both = told[first];
+  both.headline = concat(names[first], ": ", both.headline);
+  if (first == 0 && stop.steps[1] != nullptr)
+    append_sentences(both.reason, concat(names[1], ": ", told[1].headline));
+  return both;
+}
+
+Result<std::vector<ToldMoment>> slides_of_comparison(Run& run, const StepChoice& choice,
+                                                     const SideNames& names) {
+  ComparisonStory story(run, choice.first_us);
+  story.advance();
+  if (const Result<void> room = make_room(run, story.stops(choice).back().moment.time_us); !room)
+    return fail(room.error().text);
+  story.advance();
+  const std::vector<ComparisonStory::Stop> stops = story.stops(choice);
+  std::vector<ToldMoment> slides;
+  for (auto stop = stops.begin(); stop != stops.end(); ++stop) {
+    run.seek_sides(stop->moment);
+    ToldStep told;
+    if (stop->is_rest) {
+      ComparisonOutcome outcome(run);
+      outcome.advance();
+      const ProgressReport left = check_progress(run.world()), right = check_progress(run.beside()->world());
+      told = {"How the two sides end", compare_outcomes(run, outcome, names, {&left, &right})};
+    } else {
+      told = tell_stop(run, story, *stop, choice, names);
+    }
+    // A lesson's sides meet only between two times, so the stops of one time share a slide.
+    const TimeUs time_us = stop->moment.time_us;
+    for (; !stop->is_rest && !stop[1].is_rest && stop[1].moment.time_us == time_us; ++stop) {
+      run.seek_sides(stop[1].moment);
+      append_sentences(told.reason, tell_stop(run, story, stop[1], choice, names).headline);
+    }
+    run.seek_sides({time_us});
+    ToldMoment slide = slide_of(run, told, "Next step");
+    slide.later_us = std::max(time_us, slides.empty() ? 0 : slides.back().later_us) + 1;
+    slides.push_back(std::move(slide));
+  }
+  return slides;
+}
+
+}  // namespace
+
+Result<std::vector<ToldMoment>> story_slides(Run& run, const StepChoice& choice, const SideNames& names) {
+  return run.beside() != nullptr ? slides_of_comparison(run, choice, names) : slides_of_run(run, choice);
+}
+
+}  // namespace paxoscope

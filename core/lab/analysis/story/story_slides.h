@@ -1,0 +1,16 @@
+// Turns a run's story into slides: one for each step, with its view, headline and reason.
+#pragma once
+
+#include <vector>
+
+#include "analysis/story/comparison_outcome.h"
+#include "analysis/story/comparison_story.h"
+#include "engine/run/played.h"
+
+namespace paxoscope {
+
+/// Returns a slide in plain text wherever Next stops. In a comparison, each tells both sides by their
+/// `names`. It moves and may extend `run`, whose protocols must have subjects.
+Result<std::vector<ToldMoment>> story_slides(Run& run, const StepChoice& choice, const SideNames& names);
+
+}  // namespace paxoscope

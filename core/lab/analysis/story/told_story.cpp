@@ -1,0 +1,54 @@
+#include "analysis/story/told_story.h"
+
+#include "analysis/availability/progress_check.h"
+#include "base/text.h"
+#include "engine/run/run.h"
+
+namespace paxoscope {
+
+ToldStep tell_step_of(const Run& run, const Story& story, const StoryStep& step,
+                      std::optional<Subject> view) {
+  const Observation seen = run.observe({1, 0});
+  // The script's remarks are about the left side of a comparison.
+  const std::vector<LessonStep> narration =
+      run.options().plays == Side::right ? std::vector<LessonStep>() : run.lesson();
+  ToldStep told = tell_step(story, step, {seen, narration, view});
+  if (!told.wants_progress) return told;
+  const ProgressReport report = check_progress(run.world());
+  return tell_step(story, step, {seen, narration, view, &report});
+}
+
+Result<ToldStory> tell_story(const Run& original, TimeUs until_us, uint64_t until_event) {
+  const ProtocolInfo& protocol = original.simulation().protocol().info();
+  const SubjectCatalogue* catalogue = protocol.subjects;
+  if (catalogue == nullptr)
+    return fail(concat(protocol.name, " has no story; only OmniPaxos, Raft, Multi-Paxos and VR have one"));
+  RunOptions options = original.options();
+  options.right = RightSide{kNobody};
+  const auto created = Run::create(original.scenario(), options);
+  if (!created) return tl::unexpected<Error>(created.error());
+  Run& run = **created;
+  if (const Result<void> loaded = run.load_journal(original.journal()); !loaded)
+    return tl::unexpected<Error>(loaded.error());
+
+  // A story reaches at least as far as its run has been played.
+  until_us = std::min(until_us, run.end_us());
+  for (uint64_t before = UINT64_MAX; std::exchange(before, run.event()) != run.event();)
+    run.run_until(until_us);
+  const uint64_t last_event = std::min(run.event(), until_event);
+  Story story(run.simulation(), *catalogue);
+  story.advance();
+
+  ToldStory told;
+  for (const StoryStep& step : story.steps()) {
+    if (step.event > last_event) break;
+    run.seek(step.event);
+    const Milestone* rest = step.find(Stage::rest);
+    const bool is_at_rest = rest != nullptr && rest->rest != Rest::run_ends;
+    told.steps.push_back({tell_step_of(run, story, step), step.event, step.time_us, kind_of(step), is_at_rest,
+                          is_at_rest && rest->rest != Rest::settled});
+  }
+  return told;
+}
+
+}  // namespace paxoscope

@@ -1,0 +1,51 @@
+// The operator's procedures for snapshots, backups and restores, as the manual describes them.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/rng.h"
+#include "node_simulation/workload/simulated_clients.h"
+
+namespace paxoscope::native::sim::workload {
+
+class BackupTasks {
+ public:
+  BackupTasks(const ServerCase& played, Testbed& testbed, Inventory& inventory, HistoryRecorder& recorder,
+              SimulatedClients& clients)
+      : played_(played), testbed_(testbed), inventory_(inventory), recorder_(recorder), clients_(clients) {}
+
+  void perform(const CaseStep& task);
+
+ private:
+  struct SavedBackup {
+    Backup file;
+    std::vector<std::string> values;  ///< By key.
+    uint64_t began = 0, ended = 0;    ///< Order numbers.
+  };
+
+  /// Sends a form of SNAPSHOT, and copies the file. Returns null if that failed.
+  Backup copy_snapshot(MachineId machine, const CommandWords& command);
+  /// Takes a backup and adds it to the history, which then has to show that it lacks no acknowledged write.
+  bool try_backup(MachineId machine);
+  void interrupt_snapshot(MachineId machine);
+  bool take_backup();
+  void restore_too_late(ServerEntry& server);
+  void restore();
+  /// Stops the cluster. Returns the machines that the next one uses again, for its servers 1, 2, 3….
+  std::vector<MachineId> stop_cluster(size_t next_size);
+  /// Reads all keys at the first `restorers` servers until one answers, which must be with `values`.
+  bool await_restore(const std::vector<std::string>& values, size_t restorers);
+
+  const ServerCase& played_;
+  Testbed& testbed_;
+  Inventory& inventory_;
+  HistoryRecorder& recorder_;
+  SimulatedClients& clients_;
+  Rng random_;
+  std::optional<SavedBackup> backup_;  ///< The newest one of the current cluster.
+  bool is_first_cluster_ = true;
+};
+
+}  // namespace paxoscope::native::sim::workload

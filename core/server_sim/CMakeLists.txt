@@ -1,5 +1,0 @@
-# The simulator of whole servers, for `paxoscope fuzz --target server`, test_state_machine() and the tests. None of its headers is installed.
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-paxoscope_join(sources server_sim)
-paxoscope_library(paxoscope_server_sim ${sources})
-target_link_libraries(paxoscope_server_sim PUBLIC paxoscope_node)
