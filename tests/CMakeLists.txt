@@ -40,12 +40,13 @@ endfunction()
 
 # A test program is one unit, apart from these paths, which import namespaces that conflict with the others'.
 # A file whose names would collide with another's has a namespace of its own.
-set(own_units_of_protocols core/raft core/omnipaxos)
+set(own_units_of_protocols protocols/raft protocols/omnipaxos)
 set(own_units_of_native library)
 
 # The program test-AREA has the tests in the directory AREA, or else those that paths_of_AREA lists. A file belongs to the first
 # program that takes it.
-set(paths_of_protocols core/multipaxos core/omnipaxos core/paxos core/pbft core/raft core/register core/two_phase_commit core/vr)
+set(paths_of_core architecture foundations simulator)
+set(paths_of_scenarios lab teaching)
 set(paths_of_native library server/process)
 set(paths_of_server_sim server/sim)
 set(paths_of_testing tester/unit)

@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "engine/file/scenario.h"
 #include "engine/run/run.h"
-#include "tests/scenarios/history/example_histories.h"
+#include "tests/lab/history/example_histories.h"
 #include "tests/ui/screen.h"
 #include "ui/app/app.h"
 #include "ui/views/cluster/messages.h"

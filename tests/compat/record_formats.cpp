@@ -20,7 +20,7 @@
 #include "sample_questions.h"
 #include "solve/question_link.h"
 #include "tests/library/key_value.h"
-#include "tests/scenarios/assignment/solutions.h"
+#include "tests/teaching/assignment/solutions.h"
 
 namespace {
 

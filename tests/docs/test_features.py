@@ -38,6 +38,6 @@ class Features(unittest.TestCase):
         self.assertEqual([problem for row in rows for problem in problems(row)], [])
 
     def test_a_wrong_citation_is_noticed(self) -> None:
-        file = "`tests/core/test_codec.cpp`"
+        file = "`tests/foundations/test_codec.cpp`"
         for cell in ("", "`tests/none.cpp`", file, f"{file}<!-- bytes -->"):
             self.assertTrue(problems(f"| a | b | {cell} |"), cell)

@@ -14,7 +14,7 @@ from pathlib import Path
 
 from real_servers import PATIENCE_SECONDS, PROGRAM, SOURCE, reserve_port
 
-HAND_INS = "SOURCE/tests/scenarios/assignment/format-1/raft-figure-8.txt"
+HAND_INS = "SOURCE/tests/teaching/assignment/format-1/raft-figure-8.txt"
 # The arguments of each subcommand that ends by itself, and its exit code.
 FINITE = {
     "run": ("SOURCE/scenarios/quorum-loss.toml --print-link --trace trace.jsonl", 0),

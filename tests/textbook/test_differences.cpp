@@ -14,7 +14,7 @@
 #include "engine/file/warnings.h"
 #include "protocols.h"
 #include "reference/page_html.h"
-#include "tests/scenarios/fixture.h"
+#include "tests/lab/fixture.h"
 
 namespace paxoscope::reference::differences_test {
 

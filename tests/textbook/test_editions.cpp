@@ -11,8 +11,8 @@
 #include "engine/link/link.h"
 #include "engine/link/url_text.h"
 #include "engine/run/verdicts.h"
+#include "tests/lab/fixture.h"
 #include "tests/required.h"
-#include "tests/scenarios/fixture.h"
 
 namespace paxoscope::editions_test {
 

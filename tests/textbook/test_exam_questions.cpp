@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "engine/run/verdicts.h"
-#include "tests/scenarios/fixture.h"
+#include "tests/lab/fixture.h"
 
 namespace paxoscope::test::exam_questions_test {
 

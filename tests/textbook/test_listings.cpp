@@ -13,7 +13,7 @@
 #include "engine/debug/listings.h"
 #include "protocols.h"
 #include "replica/textbook.h"
-#include "tests/scenarios/fixture.h"
+#include "tests/lab/fixture.h"
 #include "tests/text.h"
 
 namespace paxoscope::listings_test {

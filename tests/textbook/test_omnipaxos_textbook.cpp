@@ -11,7 +11,7 @@
 #include "protocols.h"
 #include "replica/textbook.h"
 #include "swarm/swarm.h"
-#include "tests/scenarios/fixture.h"
+#include "tests/lab/fixture.h"
 #include "world/optimizations.h"
 
 namespace paxoscope::omnipaxos_textbook_test {

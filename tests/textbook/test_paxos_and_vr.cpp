@@ -12,7 +12,7 @@
 #include "protocols.h"
 #include "replica/initial_state.h"
 #include "swarm/swarm.h"
-#include "tests/scenarios/fixture.h"
+#include "tests/lab/fixture.h"
 
 namespace paxoscope::paxos_and_vr_test {
 

@@ -14,7 +14,7 @@
 #include "swarm/client_pacing.h"
 #include "swarm/shrink.h"
 #include "swarm/swarm.h"
-#include "tests/scenarios/fixture.h"
+#include "tests/lab/fixture.h"
 
 namespace paxoscope::raft_safety_test {
 

@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "protocols.h"
 #include "replica/textbook.h"
-#include "tests/scenarios/fixture.h"
+#include "tests/lab/fixture.h"
 #include "view/fields.h"
 
 namespace paxoscope::raft_textbook_test {

@@ -9,7 +9,7 @@
 #include "engine/answers/answer_sheet.h"
 #include "engine/answers/running_servers.h"
 #include "engine/run/proof_branch.h"
-#include "tests/scenarios/fixture.h"
+#include "tests/lab/fixture.h"
 
 namespace paxoscope::test::typed_state {
 

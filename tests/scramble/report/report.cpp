@@ -13,7 +13,7 @@
 #include "engine/recording/recording.h"
 #include "engine/run/run.h"
 #include "exam/exam.h"
-#include "tests/scenarios/busy_scenario.h"
+#include "tests/lab/busy_scenario.h"
 #include "tests/scramble/report/facts.h"
 #include "tests/ui/screen.h"
 #include "ui/screens/lesson/screen.h"

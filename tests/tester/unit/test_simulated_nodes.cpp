@@ -13,7 +13,7 @@
 #include "play/shrinker.h"
 #include "raft/rules/rules.h"
 #include "tests/effort.h"
-#include "tests/scenarios/recording/traces.h"
+#include "tests/lab/recording/traces.h"
 #include "tests/tester/unit/scripted_run.h"
 #include "tests/tester/unit/simulated_cluster.h"
 

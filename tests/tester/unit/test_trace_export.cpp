@@ -3,7 +3,7 @@
 
 #include "base/text.h"
 #include "model/trace_export.h"
-#include "tests/scenarios/recording/traces.h"
+#include "tests/lab/recording/traces.h"
 #include "tests/tester/unit/handmade_run.h"
 
 namespace paxoscope::testing::export_tests {

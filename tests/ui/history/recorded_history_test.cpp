@@ -1,7 +1,7 @@
 // Opening a recorded history: its verdict, its controls and its layout.
 #include <doctest/doctest.h>
 
-#include "tests/scenarios/history/example_histories.h"
+#include "tests/lab/history/example_histories.h"
 #include "tests/ui/layout/layout_faults_of.h"
 
 namespace paxoscope::ui::recorded_history_test {

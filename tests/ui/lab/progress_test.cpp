@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tests/scenarios/availability/faulty_runs.h"
+#include "tests/lab/availability/faulty_runs.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui::progress_test {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "tests/effort.h"
-#include "tests/scenarios/story/random_user.h"
+#include "tests/lab/story/random_user.h"
 #include "tests/ui/lab/lab_user.h"
 
 namespace paxoscope::ui::subjects_test {

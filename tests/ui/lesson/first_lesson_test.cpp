@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "scenarios/builtin.h"
-#include "tests/scenarios/fixture.h"
+#include "tests/lab/fixture.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/shown.h"
 #include "ui/views/figures/sheet.h"

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "base/text.h"
-#include "tests/scenarios/fixture.h"
+#include "tests/lab/fixture.h"
 #include "tests/ui/input.h"
 
 namespace paxoscope::ui {

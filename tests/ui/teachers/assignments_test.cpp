@@ -1,7 +1,7 @@
 // A teacher sets an assignment and marks its codes.
 #include <set>
 
-#include "tests/scenarios/assignment/solutions.h"
+#include "tests/teaching/assignment/solutions.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
 

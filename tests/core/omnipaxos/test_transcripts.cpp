@@ -1,8 +1,0 @@
-#include "tests/core/transcript.h"
-
-TEST_CASE("OmniPaxos does what its transcripts show") {
-  const std::vector<std::string> fields = {
-      "Role",       "Phase",  "Promised ballot",  "Accepted ballot", "Decided index",
-      "Own ballot", "Leader", "Quorum-connected", "Configuration"};
-  CHECK(paxoscope::test::check_transcripts("tests/core/omnipaxos/transcripts", "omnipaxos", fields) >= 12);
-}

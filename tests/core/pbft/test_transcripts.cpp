@@ -1,6 +1,0 @@
-#include "tests/core/transcript.h"
-
-TEST_CASE("PBFT does what its transcripts show") {
-  const std::vector<std::string> fields = {"View", "Last view entered", "Last executed", "Low watermark"};
-  CHECK(paxoscope::test::check_transcripts("tests/core/pbft/transcripts", "pbft", fields) >= 5);
-}

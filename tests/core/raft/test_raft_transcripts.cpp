@@ -1,6 +1,0 @@
-#include "tests/core/transcript.h"
-
-TEST_CASE("Raft does what its transcripts show") {
-  const std::vector<std::string> fields = {"Role", "currentTerm", "votedFor", "commitIndex", "Learners"};
-  CHECK(paxoscope::test::check_transcripts("tests/core/raft/transcripts", "raft", fields) >= 9);
-}

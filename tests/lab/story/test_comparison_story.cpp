@@ -1,0 +1,341 @@
+// Random users compare two protocols, make lessons of their stories, and let a class vote.
+#include <doctest/doctest.h>
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "analysis/metrics/log_transfer.h"
+#include "analysis/story/prediction.h"
+#include "analysis/story/story_slides.h"
+#include "analysis/story/told_story.h"
+#include "engine/file/lesson_text.h"
+#include "engine/file/warnings.h"
+#include "engine/file/writer.h"
+#include "engine/run/comparable_scenario.h"
+#include "engine/run/experiment_file.h"
+#include "lesson/check.h"
+#include "lesson/draft.h"
+#include "lesson/play.h"
+#include "lesson/story_lesson.h"
+#include "scenarios/builtin.h"
+#include "tests/effort.h"
+#include "tests/lab/story/random_user.h"
+#include "tests/required.h"
+#include "view/lookup.h"
+
+namespace paxoscope::comparison_story_test {
+
+using story_test::kVariants;
+
+const SideNames kNames = {"Left", "Right"};
+
+std::unique_ptr<Run> builtin_run(const char* id) {
+  return required(Run::create(required(load_scenario(find_builtin(id)->toml, id)), {}));
+}
+
+void play_until(Run& run, TimeUs time_us) {
+  while (time_us > run.end_us()) REQUIRE(run.extend());
+  run.run_until(time_us);
+}
+
+/// Returns a run in which a random user has acted. It stands at the last action.
+std::unique_ptr<Run> random_run(uint64_t seed, bool has_two_sides) {
+  Rng rng(seed);
+  const char* protocol = kVariants[seed % std::size(kVariants)];
+  Scenario scenario = required(load_scenario(story_test::random_scenario(protocol, rng), "test"));
+  scenario.world.same_commands = true;
+  RunOptions options{protocol, seed, {}};
+  if (has_two_sides) {
+    scenario.world.write_quorum = 0;
+    options.right = RightSide{kVariants[rng.below(std::size(kVariants))]};
+  }
+  std::unique_ptr<Run> run = required(Run::create(scenario, options));
+  play_until(*run, 1'000'000);
+  for (int number = 1 + static_cast<int>(rng.below(4)); number > 0; --number) {
+    play_until(*run, run->now_us() + rng.between(0, 900'000));
+    for (const std::string& action : story_test::random_actions(*run, rng, number))
+      (void)run->perform(required(parse_action(action)));
+  }
+  return run;
+}
+
+std::vector<std::pair<uint64_t, Stage>> outline(const Story& story) {
+  std::vector<std::pair<uint64_t, Stage>> steps;
+  for (const StoryStep& step : story.steps()) steps.emplace_back(step.event, step.milestones.front().stage);
+  return steps;
+}
+
+std::unique_ptr<Run> alone(const Run& side) {
+  RunOptions options = side.options();
+  options.right = RightSide{kNobody};
+  std::unique_ptr<Run> run = required(Run::create(side.scenario(), options));
+  REQUIRE(run->load_journal(side.journal()));
+  run->seek(side.event());
+  return run;
+}
+
+void check_closing_sentence(Run& run) {
+  ComparisonOutcome outcome(run);
+  outcome.advance();
+  const ProgressReport left = check_progress(run.world()), right = check_progress(run.beside()->world());
+  const std::string sentence = compare_outcomes(run, outcome, kNames, {&left, &right});
+  CAPTURE(sentence);
+  for (const size_t side : {0U, 1U}) {
+    const MeasuredInputs inputs(*alone(side_of(run, side)));
+    MeasuredRun measured(inputs, run.end_us());
+    while (measured.advance(UINT64_MAX)) continue;
+    const RunMetrics metrics = measured.metrics(kDefaultMetricsWindowUs);
+    const size_t begin = sentence.starts_with("Both") ? 0 : sentence.find(kNames[side]);
+    const std::string clause = sentence.substr(begin, sentence.find(';', begin) - begin);
+    const auto says = [&](const std::string& words) { return clause.find(words) != std::string::npos; };
+    CHECK(says(kStillDown) == (metrics.outcome == RunOutcome::stuck));
+    if (metrics.outcome == RunOutcome::stuck) continue;
+    CHECK(says("waiting for") == (metrics.downtime_us > 0));
+    if (metrics.downtime_us > 0)
+      CHECK(says(format_metric(MetricDefinition::Unit::duration, metrics.downtime_us)));
+    CHECK(says("keeps its leader") ==
+          (metrics.leader_changes == 0 && metrics.outcome == RunOutcome::recovers));
+  }
+}
+
+/// Asks at the user's last action, and compares the key with what each side has done by rest.
+void check_prediction(Run& run, const ComparisonStory& story) {
+  if (run.journal().empty()) return;
+  const ComparedMoment rest{0, {run.event(), run.beside()->event()}};
+  run.seek(run.journal().back().after_event + 1);
+  const std::array<uint64_t, 2> asked = {run.event(), run.beside()->event()};
+  ComparisonOutcome outcome(run);
+  outcome.advance();
+  const std::optional<Prediction> prediction = predict(story, outcome, kNames);
+  run.seek_sides(rest);
+  if (!prediction) return;
+  for (const size_t side : {0U, 1U}) {
+    const std::vector<LeaderSpan>& leaders = side_of(run, side).timeline().leaders;
+    const bool holds = prediction->topic == Prediction::Topic::answering_sides
+                           ? outcome.metrics(side).outcome != RunOutcome::stuck
+                           : std::any_of(leaders.begin(), leaders.end(), [&](const LeaderSpan& span) {
+                               return span.has_followers && span.elected_event > asked[side];
+                             });
+    const std::string& key = prediction->options[prediction->right].words;
+    CHECK((key == "Both" || key == "Only " + kNames[side]) == holds);
+  }
+}
+
+TEST_CASE(
+    "comparison story: Next visits each side's own steps in order of time, and ends as the metrics do") {
+  for (uint64_t seed = 1; seed <= effort(1000, 60, 20); ++seed) {
+    CAPTURE(seed);
+    const std::unique_ptr<Run> run = random_run(seed, true);
+    ComparisonStory story(*run, 0);
+    story.advance();
+    while (story.stops({}).back().moment.time_us > run->end_us()) REQUIRE(run->extend());
+    story.advance();
+    for (const size_t side : {0U, 1U}) {
+      const std::unique_ptr<Run> own = alone(side_of(*run, side));
+      Story single(own->simulation(), story.story(side).catalogue());
+      single.advance();
+      REQUIRE(outline(single) == outline(story.story(side)));
+    }
+    const std::vector<ComparisonStory::Stop> stops = story.stops({});
+    std::array<size_t, 2> visited = {};
+    for (size_t i = 0; i < stops.size(); ++i) {
+      run->seek_sides(stops[i].moment);
+      story.set_at_rest(stops[i].is_rest);
+      REQUIRE(story.count_passed(stops) == i + 1);
+      for (const size_t side : {0U, 1U}) {
+        const Run& own = side_of(*run, side);
+        CHECK(own.simulation().now_us() <= stops[i].moment.time_us);
+        if (own.event() < own.timeline().last_event)
+          CHECK(own.timeline().event_times_us[own.event() + 1] >= stops[i].moment.time_us);
+        if (stops[i].steps[side] != nullptr)
+          CHECK(stops[i].steps[side] == &story.story(side).steps()[visited[side]++]);
+      }
+    }
+    check_closing_sentence(*run);
+    check_prediction(*run, story);
+  }
+}
+
+TEST_CASE("comparison story: a saved comparison plays both sides exactly, also the rest of its script") {
+  for (const TimeUs acted_us : {400'000, 1'100'000, 1'230'000}) {
+    const std::unique_ptr<Run> run = builtin_run("leader-crash");
+    REQUIRE(run->stand_beside({"raft"}));
+    run->run_until(acted_us);
+    REQUIRE(run->perform(required(parse_action("latency all 13ms"))));
+    const std::unique_ptr<Run> saved =
+        required(Run::create(required(load_scenario(required(experiment_file(*run)), "saved")), {}));
+    for (Run* one : {run.get(), saved.get()}) one->run_to_end();
+    CHECK(saved->state_hash() == run->state_hash());
+    CHECK(saved->beside()->state_hash() == run->beside()->state_hash());
+
+    const std::unique_ptr<Run> third =
+        required(Run::create(required(comparable_scenario(*saved, "vr-diskless")).value(),
+                             {.protocol = {}, .switches_off = {}, .right = RightSide{"vr-diskless"}}));
+    third->run_to_end();
+    CHECK(third->beside()->timeline().downs.at(0).from_us == third->timeline().downs.at(0).from_us);
+  }
+}
+
+TEST_CASE("comparison story: a new comparison gives both sides the script's faults and the same commands") {
+  Scenario scenario = builtin_run("quorum-loss")->scenario();
+  scenario.steps[3].actions = {required(parse_action("crash E"))};  // It waits for a rule of OmniPaxos.
+  const std::unique_ptr<Run> original = required(Run::create(scenario, {}));
+  Scenario comparable = required(comparable_scenario(*original, "raft")).value();
+  comparable.right = RightSide{"raft"};
+  CHECK(scenario_warnings(comparable, "omnipaxos", false).empty());
+  const std::unique_ptr<Run> run = required(Run::create(comparable, {}));
+  run->run_to_end();
+  original->run_to_end();
+  const TimeUs crash_us = original->timeline().downs.at(0).from_us;
+  std::map<std::string, std::string> commands;
+  size_t shared = 0;
+  for (const size_t side : {0U, 1U}) {
+    CHECK(side_of(*run, side).timeline().downs.at(0).from_us == crash_us + 1);
+  }
+  run->seek_time(300'000);
+  for (const size_t side : {0U, 1U}) {
+    for (const OperationView& operation : side_of(*run, side).observe({}).operations) {
+      const auto [known, is_new] = commands.emplace(operation.id, operation.command);
+      shared += is_new ? 0 : 1;
+      CHECK(known->second == operation.command);
+    }
+  }
+  CHECK(shared >= 4);
+  CHECK_FALSE(required(comparable_scenario(*run, "vr")));
+}
+
+TEST_CASE(
+    "comparison story: several servers send OmniPaxos's new members the log, but only Raft's leader does") {
+  const std::unique_ptr<Run> run = builtin_run("compare-three-to-five");
+  run->seek_time(2'000'000);
+  const std::array<LogIndex, 2> lengths = {run->world().host(1)->facts.length,
+                                           run->beside()->world().host(1)->facts.length};
+  run->run_to_end();
+  const LogTransfer left = measure_log_transfer(run->simulation()),
+                    right = measure_log_transfer(run->beside()->simulation());
+  CHECK(left.entries[1] + left.entries[2] + left.entries[3] == 2 * lengths[0]);
+  CHECK(left.entries[2] > 0);
+  CHECK(right.entries[1] == 2 * lengths[1]);
+  CHECK(right.entries[2] == 0);
+}
+
+/// Returns what the servers hold, which a lesson's pauses do not change.
+std::string states_of(const Run& run) {
+  std::string text;
+  for (const Run* side : {&run, run.beside()})
+    for (const World::Host& host : side != nullptr ? side->world().hosts() : std::vector<World::Host>())
+      text += concat(static_cast<int>(host.status), " ", host.facts.promised.number, " ", host.facts.length,
+                     " ", host.facts.decided, "|");
+  return text;
+}
+
+TEST_CASE(
+    "story lesson: it passes the check, and plays the story's steps, also after the editor has saved it") {
+  for (uint64_t seed = 1; seed <= effort(600, 60, 16); ++seed) {
+    CAPTURE(seed);
+    const bool has_two_sides = seed % 3 == 0;
+    const std::unique_ptr<Run> run = random_run(seed, has_two_sides);
+    const Scenario made = required(story_lesson(*run, required(story_slides(*run, {}, kNames))));
+    const std::unique_ptr<Run> edited = required(Run::create(made, {"", seed, {}}));
+    const Scenario lesson = required(load_scenario(
+        required(write_loadable_scenario(required(Draft::of(*edited).lesson(*edited)))), "lesson"));
+    for (const std::string& fault : check_lesson(lesson, 20)) FAIL_CHECK(fault);
+
+    std::vector<std::string> expected, titles;
+    if (has_two_sides) {
+      ComparisonStory story(*run, 0);
+      story.advance();
+      TimeUs last_us = -1;
+      for (const ComparisonStory::Stop& stop : story.stops({})) {
+        if (std::exchange(last_us, stop.moment.time_us) == stop.moment.time_us && !stop.is_rest) continue;
+        run->seek_sides({stop.moment.time_us});
+        expected.push_back(states_of(*run));
+      }
+    } else {
+      for (const ToldStory::Step& step : required(tell_story(*run, run->end_us())).steps) {
+        run->seek(step.event);
+        expected.push_back(states_of(*run));
+        titles.push_back(step.is_at_rest ? step.reason : step.headline);
+      }
+    }
+    const std::unique_ptr<LessonPlay> play = required(LessonPlay::create(lesson, {"", seed, {}}));
+    REQUIRE(play->steps() == expected.size());
+    for (size_t i = 0; i < expected.size(); ++i) {
+      CAPTURE(i);
+      REQUIRE(play->go_to(i));
+      CHECK(states_of(play->run()) == expected[i]);
+      if (!has_two_sides)
+        CHECK(without_marks(concat(play->title(), ". ", play->text())).find(titles[i]) != std::string::npos);
+    }
+  }
+}
+
+/// Returns the right option, by playing on from `run`'s event without the story.
+size_t observed_answer(const Prediction& prediction, Run& run, uint64_t last_event) {
+  const uint64_t asked = run.event();
+  run.seek(last_event);
+  const Observation seen = run.observe({1, 256});
+  if (prediction.topic == Prediction::Topic::leader) {
+    const LeaderSpan* next = nullptr;
+    for (const LeaderSpan& span : run.timeline().leaders)
+      if (span.has_followers && span.elected_event > asked && span.elected_event <= last_event &&
+          (next == nullptr || span.elected_event < next->elected_event))
+        next = &span;
+    return static_cast<size_t>(std::find_if(prediction.options.begin(), prediction.options.end(),
+                                            [&](const Prediction::Option& option) {
+                                              return option.server == (next != nullptr ? next->server : 0);
+                                            }) -
+                               prediction.options.begin());
+  }
+  if (prediction.topic == Prediction::Topic::future) {
+    for (const FutureLife& life : seen.lives)
+      if (life.command == prediction.entry)
+        return life.waiting() ? 2 : life.last_stage().kind == LifeStageKind::resolved ? 0 : 1;
+    return SIZE_MAX;
+  }
+  const auto is_entry = [&](const ChosenView& one) { return one.cell.label == prediction.entry; };
+  if (std::any_of(seen.chosen.begin(), seen.chosen.end(), is_entry)) return 0;
+  run.seek(asked);
+  for (const ServerView& server : run.observe({1, 256}).servers) {
+    for (const LogCell& cell : server.cells) {
+      if (cell.label != prediction.entry) continue;
+      const std::vector<LogCell>& later = server_of(seen, server.id)->cells;
+      if (std::none_of(later.begin(), later.end(),
+                       [&](const LogCell& one) { return one.label == cell.label; }) ||
+          std::any_of(seen.chosen.begin(), seen.chosen.end(),
+                      [&](const ChosenView& one) { return one.cell.index == cell.index; }))
+        return 1;
+    }
+  }
+  return 2;
+}
+
+TEST_CASE("prediction: the key of each question is what the run then does") {
+  std::map<std::pair<Prediction::Topic, bool>, int> asked;
+  for (uint64_t seed = 1; seed <= effort(2000, 200, 100); ++seed) {
+    const std::unique_ptr<Run> run = random_run(seed, false);
+    Story story(run->simulation(), *run->simulation().protocol().info().subjects);
+    story.advance();
+    while (story.steps().back().time_us > run->end_us()) REQUIRE(run->extend());
+    for (const StoryStep& step : story.steps()) {
+      for (const Subject view : {Subject::election, Subject::logs, Subject::futures}) {
+        run->seek(step.event);
+        const std::optional<Prediction> prediction = predict(story, run->observe({1, 256}), view);
+        if (!prediction) continue;
+        INFO("seed ", seed, ", event ", step.event, ": ", prediction->question);
+        const auto action =
+            std::find_if(story.steps().begin(), story.steps().end(), [&](const StoryStep& later) {
+              return later.event > step.event && later.find(Stage::action) != nullptr;
+            });
+        CHECK(prediction->right ==
+              observed_answer(*prediction, *run,
+                              action != story.steps().end() ? action[-1].event : story.steps().back().event));
+        ++asked[{prediction->topic, prediction->answering_event.has_value()}];
+      }
+    }
+  }
+  CHECK(asked.size() >= 5);
+}
+
+}  // namespace paxoscope::comparison_story_test

@@ -1,0 +1,224 @@
+// What the story says about particular runs.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "analysis/story/told_story.h"
+#include "engine/link/link.h"
+#include "engine/run/run_inputs.h"
+#include "tests/lab/story/story_reader.h"
+
+namespace paxoscope::story_test {
+
+using Lines = std::vector<std::string>;
+
+/// Starts five settled servers, of which A leads and has decided x=1.
+StoryReader settled_cluster(const char* protocol, const char* more = "") {
+  const std::string toml = concat(R"(title = "t"
+protocols = ["omnipaxos", "raft", "multipaxos", "vr"]
+duration = "1200ms"
+[cluster]
+servers = 5
+first_leader = "A"
+election_timeout = "400ms"
+[network]
+latency = "10ms"
+[options]
+resubmit = false
+textbook = true
+[[step]]
+at = "500ms"
+do = "propose A x=1"
+)",
+                                  more);
+  std::unique_ptr<Run> run = required(Run::create(required(load_scenario(toml, "test")), {protocol, 1, {}}));
+  run->run_until(1'003'000);
+  return StoryReader(std::move(run));
+}
+
+Lines act_and_read(StoryReader& reader, std::initializer_list<const char*> actions) {
+  for (const char* action : actions) REQUIRE_MESSAGE(reader.try_action(action), std::string(action));
+  return reader.read_to_rest();
+}
+
+/// Checks that each of `parts` is in a line, and none in an earlier line than the part before it.
+void check_tells(const Lines& lines, std::initializer_list<const char*> parts) {
+  std::string all;
+  for (const std::string& line : lines) all += line + "\n";
+  size_t position = 0;
+  for (const char* part : parts) {
+    position = all.find(part, position);
+    REQUIRE_MESSAGE(position != std::string::npos, std::string(part), " is missing in:\n", all);
+    position = all.rfind('\n', position) + 1;
+  }
+}
+
+Lines lines_of(const ToldStory& story) {
+  Lines lines;
+  for (const ToldStory::Step& step : story.steps) lines.push_back(concat(step.headline, " ", step.reason));
+  return lines;
+}
+
+TEST_CASE("story: crashing the leader leads to rest in a few steps, beyond the scenario's end") {
+  for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
+    CAPTURE(std::string(protocol));
+    StoryReader reader = settled_cluster(protocol);
+    const Lines lines = act_and_read(reader, {"crash A"});
+    CHECK(lines.size() <= 8);
+    CHECK(reader.run().now_us() > 1'200'000);
+    check_tells({lines.back()}, {"Nothing more happens until you act.", "follow it", "A is down."});
+  }
+}
+
+TEST_CASE("story: a write in a minority gets stuck, and has an ending once the network heals") {
+  for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
+    CAPTURE(std::string(protocol));
+    StoryReader reader = settled_cluster(protocol);
+    check_tells(act_and_read(reader, {"partition A,B|C,D,E", "propose B z=3"}),
+                {"only A and B have it. A majority is 3. A's links to C, D and E are cut.", "log lacks z=3",
+                 "z=3 waits in the logs of A and B"});
+    act_and_read(reader, {"propose C w=4"});
+    check_tells(act_and_read(reader, {"heal all"}), {"z=3 is overwritten", "and A, B"});
+  }
+}
+
+TEST_CASE("story: without a majority, the last step says who runs and what a majority is") {
+  for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
+    CAPTURE(std::string(protocol));
+    StoryReader reader = settled_cluster(protocol);
+    check_tells({act_and_read(reader, {"crash B", "crash C", "crash D"}).back()},
+                {"Only A and E are running, and a majority is 3."});
+    check_tells(act_and_read(reader, {"restart B"}), {"Nothing more happens until you act."});
+  }
+}
+
+TEST_CASE("story: a restarted server catches up") {
+  for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
+    CAPTURE(std::string(protocol));
+    StoryReader reader = settled_cluster(protocol);
+    act_and_read(reader, {"crash E", "propose A y=2"});
+    check_tells(act_and_read(reader, {"restart E"}), {"E has caught up with A.", "B, C, D and E follow it"});
+  }
+}
+
+TEST_CASE("story: a stop-sign in a minority is cancelled, and no configuration is blamed for the takeover") {
+  StoryReader reader = settled_cluster("omnipaxos");
+  const Lines lines = act_and_read(reader, {"partition A,B|C,D,E", "spare F", "reconfigure A,B,D,E,F"});
+  check_tells(lines, {"The stop-sign cannot be chosen for now", "E takes over",
+                      "The stop-sign waits in the logs of A and B"});
+  for (const StoryStep& step : reader.story().steps()) {
+    if (step.find(Stage::leader_established) == nullptr) continue;
+    reader.run().seek(step.event);
+    const ToldStep told =
+        tell_step(reader.story(), step, {reader.run().observe({}), {}, Subject::reconfiguration});
+    CHECK(told.reason.find("configuration") == std::string::npos);
+  }
+  reader.read_to_rest();
+  act_and_read(reader, {"propose C w=4"});
+  check_tells(act_and_read(reader, {"heal all"}), {"A cancels its future for the stop-sign."});
+}
+
+TEST_CASE("story: servers that join together are told together") {
+  StoryReader reader = settled_cluster("omnipaxos");
+  check_tells(act_and_read(reader, {"spare F", "spare G", "reconfigure A,B,C,D,E,F,G"}),
+              {"F and G fetch the log", "F and G have the whole log"});
+}
+
+TEST_CASE("story: a membership change that a new leader lacks is told again when it is retried") {
+  StoryReader reader = settled_cluster("raft");
+  REQUIRE(reader.try_action("isolate A"));
+  check_tells(act_and_read(reader, {"spare F", "reconfigure A,B,C,D,F", "crash A"}), {"wins term 2"});
+  act_and_read(reader, {"propose C w=4"});
+  REQUIRE(reader.try_action("reconfigure B,C,D,E,F"));
+  CHECK(reader.tell(reader.run().observe({})).headline == "F becomes a learner.");
+}
+
+TEST_CASE("story: in the quorum-loss scenario, A hears from C that C has lost its quorum") {
+  const std::unique_ptr<Run> run = required(start_run(builtin_text("quorum-loss"), {}));
+  check_tells(lines_of(required(tell_story(*run, run->end_us()))),
+              {"A hears from C that C has lost its quorum.", "A takes over", "A is the leader"});
+}
+
+TEST_CASE("story: elections that never end are told once, and the last step says that they repeat") {
+  StoryReader reader = settled_cluster("raft");
+  const Lines lines = act_and_read(reader, {"isolate E"});
+  CHECK(lines.size() <= 3);
+  check_tells(lines, {"E becomes a candidate", "E's links to A, B, C and D are cut.", "again and again",
+                      "E keeps starting elections that fail."});
+}
+
+TEST_CASE("story: a script's remark comes with its action") {
+  StoryReader reader = settled_cluster(
+      "raft",
+      "[[step]]\nat = \"1100ms\"\ndo = \"crash E\"\nsay = \"One is gone\"\ntext = \"Four are left.\"\n");
+  reader.next();
+  const ToldStep told = reader.tell(reader.run().observe({}));
+  CHECK(told.headline == "Server E crashes.");
+  CHECK(told.remark == "One is gone. Four are left.");
+}
+
+TEST_CASE("story: a proposal that cannot be forwarded says so, and so does its ending") {
+  StoryReader reader = settled_cluster("vr");
+  REQUIRE(reader.try_action("crash A"));
+  REQUIRE(reader.try_action("propose E z=3"));
+  CHECK(reader.tell(reader.run().observe({})).reason.ends_with("But A is down."));
+  check_tells(reader.read_to_rest(), {"The proposal has waited at E during the primary change."});
+  StoryReader isolated = settled_cluster("raft");
+  act_and_read(isolated, {"isolate C"});
+  check_tells(act_and_read(isolated, {"propose C z=3"}), {"what became of z=3. It has stopped waiting"});
+}
+
+TEST_CASE("story: an entry that its proposer sends again to the new leader is appended again") {
+  StoryReader reader = settled_cluster("multipaxos");
+  act_and_read(reader, {"partition A,B|C,D,E", "propose A z=3"});
+  check_tells(act_and_read(reader, {"heal all"}), {"The proposal has waited at A", "have accepted z=3"});
+}
+
+TEST_CASE("story: a write at an old leader has not waited for the new one") {
+  StoryReader reader = settled_cluster("omnipaxos");
+  check_tells(act_and_read(reader, {"cut A-B"}),
+              {"no message has told it of ballot 2·B. A heartbeat reply has only"});
+  REQUIRE(reader.try_action("propose A z=3"));
+  CHECK(reader.tell(reader.run().observe({})).reason.find("waited") == std::string::npos);
+}
+
+TEST_CASE("story: odd clusters come to rest, and say why") {
+  const auto last_step = [](const char* protocol, const char* cluster, const char* actions) {
+    const std::string toml = concat("title = \"t\"\nprotocols = [\"", protocol,
+                                    "\"]\nduration = \"6s\"\n[cluster]\nservers = 3\nfirst_leader = \"A\"\n",
+                                    cluster, "\n[[step]]\nat = \"400ms\"\ndo = [", actions, "]\n");
+    const std::unique_ptr<Run> run = required(start_run(toml, {}));
+    const ToldStory::Step last = required(tell_story(*run, run->end_us())).steps.back();
+    CHECK_MESSAGE(last.is_at_rest, toml);
+    return last.reason;
+  };
+  CHECK(last_step("raft", R"(members = ["A"])", R"("wipe A")")
+            .starts_with("No server knows who the members are."));
+  CHECK(last_step("omnipaxos", R"(members = ["A", "B"])", R"("crash A", "crash B")")
+            .starts_with("No member is running."));
+  CHECK(last_step("omnipaxos-calm", "", R"("flap C-A 150ms")").find("A link keeps failing") !=
+        std::string::npos);
+  StoryReader reader = settled_cluster("raft");
+  act_and_read(reader, {"crash A"});
+  act_and_read(reader, {"byzantine A", "twin A"});
+}
+
+TEST_CASE("story: nothing is called safe in a run that is not") {
+  const std::unique_ptr<Run> run = required(Run::create(
+      required(load_scenario(builtin_text("one-step-change"), "test")), {"raft", 1, {"R7.joint"}}));
+  const Lines lines = lines_of(required(tell_story(*run, run->end_us())));
+  check_tells(lines, {"is violated"});
+  for (const std::string& line : lines) CHECK(line.find("That is safe") == std::string::npos);
+}
+
+TEST_CASE("story: a protocol without subjects has none, and says which have one") {
+  const std::unique_ptr<Run> run =
+      required(Run::create(required(load_scenario(builtin_text("lab"), "lab")), {"pbft", 1, {}}));
+  const Result<ToldStory> told = tell_story(*run, run->end_us());
+  REQUIRE_FALSE(told);
+  CHECK(told.error().text.find("only OmniPaxos, Raft, Multi-Paxos and VR") != std::string::npos);
+}
+
+}  // namespace paxoscope::story_test
