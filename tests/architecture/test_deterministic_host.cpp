@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "tests/architecture/includes.h"
 #include "tests/places.h"
 
 namespace test_deterministic_host {
@@ -16,13 +17,13 @@ namespace test_deterministic_host {
 namespace fs = std::filesystem;
 
 struct Scan {
-  std::set<std::string> files;      ///< Relative to core/.
+  std::set<std::string> files;      ///< Relative to the checkout.
   std::vector<std::string> faults;  ///< Each names a line and the includes that lead to it.
 };
 
 bool is_nondeterministic(const std::string& line) {
   static const std::regex kInclude(
-      R"(#include (<(boost/|openssl/|sys/|netinet/|(chrono|ctime|time\.h|thread|random|unistd\.h)>)|"node/platform/|"tester/(go|maelstrom|process|supervisor)/))");
+      R"(#include (<(boost/|openssl/|sys/|netinet/|(chrono|ctime|time\.h|thread|random|unistd\.h)>)|"node/platform/|"(go|maelstrom|process|supervisor)/))");
   if (line.starts_with("#include")) return std::regex_search(line, kInclude);
   // These are reachable through <future>, which the public API needs.
   const std::string code = line.substr(0, line.find("//"));
@@ -35,21 +36,23 @@ bool is_nondeterministic(const std::string& line) {
 void scan_file(const std::string& file, const std::string& included_by, Scan& scan) {
   if (!scan.files.insert(file).second) return;
   const std::string chain = included_by + file + ": ";
-  std::ifstream stream(source_path("core/" + file));
+  std::ifstream stream(source_path(file));
   if (!stream) scan.faults.push_back(chain + "no such file");
   for (std::string line; std::getline(stream, line);) {
+    const std::string spelling = test_includes::spelling_in(line);
     if (is_nondeterministic(line)) {
       scan.faults.push_back(chain + line);
-    } else if (line.starts_with("#include \"node/") || line.starts_with("#include \"fuzzing/")) {
-      const size_t begin = line.find('"') + 1;
-      scan_file(line.substr(begin, line.find('"', begin) - begin), chain, scan);
+    } else if (spelling.starts_with("node/") || spelling.starts_with("fuzzing/")) {
+      scan_file(test_includes::files_spelled(spelling).at(0), chain, scan);
     }
   }
 }
 
 TEST_CASE("deterministic host: the scan finds the shell's sockets and clock, also through other headers") {
-  for (const char* file : {"node/io/clients.h", "node/platform/clock.h", "node/io/disk_thread.cpp",
-                           "fuzzing/ordered_jobs.h", "tester/go/overlay.cpp"}) {
+  for (const char* file : {"core/server/node/io/clients.h", "core/server/node/platform/clock.h",
+                           "core/server/node/io/disk_thread.cpp", "core/simulator/fuzzing/ordered_jobs.h",
+                           "core/tester/go/overlay.cpp"}) {
+    REQUIRE(fs::exists(source_path(file)));
     Scan scan;
     scan_file(file, "", scan);
     CHECK_MESSAGE(!scan.faults.empty(), file);
@@ -61,11 +64,12 @@ TEST_CASE("deterministic host: the scan finds the shell's sockets and clock, als
 TEST_CASE(
     "deterministic host: host, store, links, simulator and tester use no clock, socket, thread or Asio") {
   Scan scan;
-  for (const std::string directory : {"node/host", "node/store", "node/links", "server_sim", "tester/model",
-                                      "tester/play", "tester/checks"})
-    for (const auto& entry : fs::recursive_directory_iterator(source_path("core/" + directory)))
+  for (const char* directory :
+       {"core/server/node/host", "core/server/node/store", "core/server/node/links",
+        "core/server/node_simulation", "core/tester/model", "core/tester/play", "core/tester/checks"})
+    for (const auto& entry : fs::recursive_directory_iterator(source_path(directory)))
       if (entry.is_regular_file() && entry.path().extension() != ".txt")
-        scan_file(entry.path().lexically_relative(source_path("core")).generic_string(), "", scan);
+        scan_file(directory / entry.path().lexically_relative(source_path(directory)), "", scan);
   CHECK(scan.files.size() >= 50);
   for (const std::string& fault : scan.faults) FAIL_CHECK(fault);
 }

@@ -22,10 +22,7 @@ namespace {
 /// The beginnings of the paths of files whose job it is to name protocols.
 constexpr const char* kMayNameProtocols[] = {
     // The protocols, their tables, and programs that use a particular one.
-    "core/protocols/omnipaxos/", "core/protocols/raft/", "core/protocols/paxos/",
-    "core/protocols/multipaxos/", "core/protocols/vr/", "core/protocols/quorum_register/",
-    "core/protocols/two_phase_commit/", "core/protocols/pbft/", "core/protocols/protocols.cpp",
-    "core/protocols/server_protocols.cpp", "core/examples/",
+    "core/protocols/", "core/examples/",
     // OmniPaxos's futures, which are described only for a protocol with a shadow log.
     "core/simulator/world/describe_lives.cpp",
     // Teaching content about particular protocols.
@@ -80,7 +77,7 @@ std::string forbidden_text_in(std::string_view line, const std::set<std::string>
 template <class Visit>
 void each_source_line(Visit visit) {
   size_t files = 0;
-  for (const char* directory : {"core", "scenarios", "ui", "web", "public"})
+  for (const char* directory : {"core", "ui", "web", "public"})
     for (const auto& entry : std::filesystem::recursive_directory_iterator(source_path(directory))) {
       const std::filesystem::path extension = entry.path().extension();
       if (extension != ".h" && extension != ".cpp" && extension != ".js") continue;

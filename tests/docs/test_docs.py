@@ -145,6 +145,11 @@ class Links(DocsTest):
         named = {(page.name, name) for page in PAGES for name in path.findall(page.prose)}
         self.assertEqual(sorted(entry for entry in named if not (ROOT / entry[1]).exists()), [])
 
+    def test_the_map_for_newcomers_leads_to_what_it_names(self):
+        rows = re.findall(r"\| `([^`]+)` \| `([^`]+)` \|", Page(DOCS / "architecture.md").prose)
+        self.assertGreaterEqual(len(rows), 9)
+        self.assertEqual([row for row in rows if row[1] not in (ROOT / row[0]).read_text(encoding="utf-8")], [])
+
     def test_the_index_lists_every_page(self):
         pages = {path.name for path in DOCS.glob("*.md")} - {"index.md"}
         self.assertEqual(pages - {Path(link).name for link in Page(DOCS / "index.md").links()}, set())

@@ -180,6 +180,18 @@ class SubprojectTest(ProjectTest):
         self.assertIn("base/added.h", self.output(*build, succeeds=False))
 
 
+class GroupsTest(ProjectTest):
+    def test_a_unit_sees_only_the_roots_of_the_groups_that_it_may_use(self):
+        options = ("-DPAXOSCOPE_PARTS=library", "-DCMAKE_EXPORT_COMPILE_COMMANDS=ON")
+        self.output("cmake", "-G", "Ninja", "-S", SOURCE, "-B", "build", *options)
+        commands = self.commands()
+        seen = {file.stem: {root.name for root in ROOTS if f"-I{root}" in commands[file]} for file in commands}
+        self.assertEqual(seen["core_foundations"], {"foundations"})
+        self.assertEqual(seen["core_raft"], {"foundations", "protocols"})
+        self.assertEqual(seen["core_simulator"], {"foundations", "simulator"})
+        self.assertEqual(seen["node_host"], {"foundations", "protocols", "simulator", "server"})
+
+
 class TreeTest(ProjectTest):
     """A top-level build of the tree alone, from two include roots. The project's path has a space."""
 
