@@ -74,22 +74,32 @@ def emscripten_flags() -> list[str]:
     return shlex.split(subprocess.run(["em++", "--cflags"], check=True, capture_output=True, text=True).stdout)
 
 
+def link_headers(directory: Path, root: Path, build: Path) -> None:
+    """Fills an include directory with the headers that the build's flags do not provide."""
+    # The examples include headers by their installed names, <paxoscope/...>.
+    (directory / "paxoscope").mkdir()
+    for group in re.findall(r"^core/\w+", (root / "core/cmake/include-roots.txt").read_text(), re.MULTILINE):
+        for entry in (root / group).iterdir():
+            if entry.is_dir() or entry.suffix == ".h":
+                (directory / "paxoscope" / entry.name).symlink_to(entry)
+    # Emscripten's flags hide the system's headers, of which the page needs tl::expected.
+    if found := re.search(r"^header_expected_dir:PATH=(.*)$", (build / "CMakeCache.txt").read_text(), re.MULTILINE):
+        (directory / "tl").symlink_to(Path(found[1], "tl"))
+
+
 def check(files: list[str], root: Path, build: Path) -> str:
     """Returns clang-tidy's findings in `files` (paths relative to `root`); empty if there are none."""
-    # The examples include headers by their installed names, <paxoscope/...>.
-    installed = build / "lint-include/paxoscope"
-    installed.parent.mkdir(exist_ok=True)
-    if not installed.is_symlink():
-        installed.symlink_to(root / "core")
-    # Emscripten's flags hide the system's headers, of which the page needs tl::expected.
-    expected = installed.parent / "tl"
-    found = re.search(r"^header_expected_dir:PATH=(.*)$", (build / "CMakeCache.txt").read_text(), re.MULTILINE)
-    if found and not expected.is_symlink():
-        expected.symlink_to(Path(found[1], "tl"))
-    flags = ["-std=c++20", "-w", "-ferror-limit=1", *build_flags(build), f"-I{installed.parent}"]
-    only_these = "(" + "|".join(re.escape(file) for file in files) + ")$"
+    with tempfile.TemporaryDirectory() as scratch:
+        return check_with(Path(scratch), files, root, build)
 
-    tidy = ["clang-tidy-22", "--quiet", f"--config-file={root}/.clang-tidy", f"--header-filter={only_these}"]
+
+def check_with(scratch: Path, files: list[str], root: Path, build: Path) -> str:
+    link_headers(scratch, root, build)
+    flags = ["-std=c++20", "-w", "-ferror-limit=1", *build_flags(build), f"-I{scratch}"]
+    # The filter is too long for a command-line argument.
+    only_these = "(" + "|".join(re.escape(file) for file in files) + ")$"
+    (scratch / "config").write_text(f"{(root / '.clang-tidy').read_text()}HeaderFilterRegex: '{only_these}'\n")
+    tidy = ["clang-tidy-22", "--quiet", f"--config-file={scratch / 'config'}"]
 
     def check_batch(units: list[list[str]]) -> str:
         target = emscripten_flags() if units[0][0].startswith("web/") else []
