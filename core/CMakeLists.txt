@@ -2,8 +2,12 @@
 # README.md describes the groups. The page has no use for files, sockets or the fuzzer.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS foundations/*.cpp protocols/*.cpp simulator/*.cpp embedding/library/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/core/simulator/history/readers/")
+# Paxos and Driver write files with these parts of the server, so they are built here instead.
+set(file_writers configuration/file_logger.cpp live/private_trace.cpp live/trace_file.cpp platform/output_file.cpp)
+list(TRANSFORM file_writers PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/server/node/)
+list(APPEND sources ${file_writers})
 if(EMSCRIPTEN)
-  list(FILTER sources EXCLUDE REGEX "/core/(simulator/fuzzing|simulator/swarm|embedding)/")
+  list(FILTER sources EXCLUDE REGEX "/core/(simulator/fuzzing|simulator/swarm|server|embedding)/")
 endif()
 
 # Only what reads JSON needs nlohmann-json. A library that is built without it has everything else, and still writes traces.
@@ -24,7 +28,7 @@ endif()
 
 # The translation units. A protocol's view imports the protocol's namespace, so a unit has at most one such file, after all other
 # protocols. The tables of protocols are in no unit, because a program may bring its own. A file that is not selected here, such as
-# one of a new protocol, is compiled alone. Natively no unit joins two groups, so that each sees only its own include roots.
+# one of a new protocol, is compiled alone. Natively the foundations, the protocols and the simulator share no unit, so that each sees only its own roots.
 set(small_protocols protocols/pbft protocols/two_phase_commit protocols/paxos)
 if(PAXOSCOPE_PUBLISHING)
   paxoscope_join_core_for_download(sources)
@@ -33,7 +37,7 @@ elseif(EMSCRIPTEN)
 else()
   paxoscope_join(sources core_simulator simulator/check simulator/explore simulator/history simulator/swarm simulator/world)
   paxoscope_join(sources core_library_trace embedding/library/replica_trace.cpp)  # Only a program that traces links it.
-  paxoscope_join(sources core_library embedding/library)
+  paxoscope_join(sources core_library embedding/library ${file_writers})
   paxoscope_join(sources core_trace_writer simulator/trace)
   paxoscope_join(sources core_foundations foundations)
   paxoscope_join(sources core_other_protocols ${small_protocols})
