@@ -1,5 +1,5 @@
 // The JSON writer, which is nlohmann-json's. Only a trace's lines are written without it
-// (trace/member_list.h), because a program that traces must not need that library.
+// (trace/json_members.h), because a program that traces must not need that library.
 #pragma once
 
 #include <nlohmann/json.hpp>

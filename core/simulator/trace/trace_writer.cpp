@@ -5,7 +5,7 @@
 
 #include "base/plain_line.h"
 #include "base/text.h"
-#include "trace/member_list.h"
+#include "trace/json_members.h"
 
 namespace paxoscope::traces {
 namespace {

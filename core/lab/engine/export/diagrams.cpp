@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "engine/run/properties/logical_clocks.h"
 #include "engine/run/journal_text.h"
+#include "trace/json_members.h"
 #include "view/named_text.h"
 
 namespace paxoscope {
@@ -85,11 +86,9 @@ std::vector<Line> diagram_lines(const Run& run, TimeUs from_us, TimeUs to_us, si
 
 /// Returns an event's vector timestamp as a JSON object without its zeros.
 std::string clock_text(const LogicalClocks& clocks, size_t event) {
-  std::string text = "{";
-  for (const ServerId id : clocks.processes())
-    if (const uint32_t count = clocks.counter(event, id); count != 0)
-      text += concat(text.size() > 1 ? "," : "", "\"", server_label(id), "\":", count);
-  return text + "}";
+  traces::JsonMembers clock;
+  for (const ServerId id : clocks.processes()) clock.number_if_set(server_label(id), clocks.counter(event, id));
+  return clock.take_object();
 }
 
 }  // namespace

@@ -3,7 +3,7 @@
 #include "base/hash.h"
 #include "base/text.h"
 #include "engine/run/event_text.h"
-#include "trace/member_list.h"
+#include "trace/json_members.h"
 #include "trace/trace_line.h"
 
 namespace paxoscope {

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <memory>
 
-#include "base/json_writer.h"
 #include "base/text.h"
 #include "trace/events.h"
+#include "trace/json_members.h"
 #include "trace/trace_writer.h"
 
 namespace paxoscope::native::sim::workload {
@@ -99,8 +99,12 @@ CaseResult CaseDriver::result() const {
 
 std::string CaseDriver::trace(const CaseResult& result, const std::string& program,
                               const std::string& replay) const {
-  const Json test{{"program", program}, {"seed", concat(played_.seed)}, {"replay", replay}};
-  const std::string events = testbed.cluster.trace(",\"test\":" + json_line(test));
+  traces::JsonMembers test, header;
+  test.string("program", program);
+  test.string("seed", concat(played_.seed));
+  test.string("replay", replay);
+  header.json("test", test.take_object());
+  const std::string events = testbed.cluster.trace("," + header.take());
   return result.failure || !result.undecided ? events + verdict_line(result) : events;
 }
 
