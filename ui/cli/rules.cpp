@@ -91,11 +91,11 @@ std::string page_of(const ProtocolInfo& protocol) {
 
 /// Variants of a protocol share its rules, and so a page.
 int write_pages(const std::string& folder) {
-  std::set<const RuleInfo*> written;
+  std::set<std::string_view> written;
   std::vector<std::pair<native::OutputFile, std::string>> pages;
   for (const Protocol<Command>* one : protocols()) {
     const ProtocolInfo& protocol = one->info();
-    if (!written.insert(protocol.rules.data()).second) continue;
+    if (!written.insert(protocol.family()).second) continue;
     const auto file = native::OutputFile::claim("--pages", concat(folder, "/", protocol.id, ".md"), native::OutputKind::rule_page);
     if (!file) return bad_input(file.error().text);
     pages.emplace_back(*file, page_of(protocol));

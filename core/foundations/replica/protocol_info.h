@@ -110,6 +110,8 @@ struct ProtocolInfo {
   std::span<const StallRule> stall_rules = {};
   const SubjectCatalogue* subjects = nullptr;  ///< What its story tells; null if it has no story.
 
+  /// Returns the ID of the protocol that this is a variant of, or else its own: "raft" for "raft-prevote".
+  std::string_view family() const { return std::string_view(id).substr(0, std::string_view(id).find('-')); }
   bool has_timer(std::string_view timer) const {
     for (const char* one : timers)
       if (timer == one) return true;

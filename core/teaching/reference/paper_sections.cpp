@@ -14,11 +14,9 @@ namespace {
 
 std::vector<const ProtocolInfo*> variants_with_paper(std::string_view family) {
   std::vector<const ProtocolInfo*> variants;
-  for (const auto* protocol : protocols()) {
-    const std::string_view id = protocol->info().id;
-    if (id.substr(0, id.find('-')) == family && protocol->info().textbook != nullptr)
+  for (const auto* protocol : protocols())
+    if (protocol->info().family() == family && protocol->info().textbook != nullptr)
       variants.push_back(&protocol->info());
-  }
   return variants;
 }
 

@@ -3,6 +3,8 @@
 #include "analysis/availability/progress_check.h"
 #include "base/text.h"
 #include "engine/run/run.h"
+#include "protocols.h"
+#include "view/spoken.h"
 
 namespace paxoscope {
 
@@ -21,8 +23,13 @@ ToldStep tell_step_of(const Run& run, const Story& story, const StoryStep& step,
 Result<ToldStory> tell_story(const Run& original, TimeUs until_us, uint64_t until_event) {
   const ProtocolInfo& protocol = original.simulation().protocol().info();
   const SubjectCatalogue* catalogue = protocol.subjects;
-  if (catalogue == nullptr)
-    return fail(concat(protocol.name, " has no story; only OmniPaxos, Raft, Multi-Paxos and VR have one"));
+  if (catalogue == nullptr) {
+    std::vector<std::string> names;
+    for (const Protocol<Command>* other : protocols())
+      if (const ProtocolInfo& info = other->info(); info.subjects != nullptr && info.family() == info.id)
+        names.emplace_back(info.short_name != nullptr ? info.short_name : info.name);
+    return fail(concat(protocol.name, " has no story; only ", list_in_words(names), " have one"));
+  }
   RunOptions options = original.options();
   options.right = RightSide{kNobody};
   const auto created = Run::create(original.scenario(), options);
