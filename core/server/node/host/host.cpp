@@ -133,6 +133,7 @@ void Host::round() {
   }
   peers_.maintain(now_ms);
   write_wal(now_ms);
+  if (membership_.announce_leader()) requests_.leader_changed();
   membership_.maintain(now_ms);
   if (!running()) return;
   storage_.maintain_snapshots(now_ms);

@@ -7,9 +7,9 @@
 #include "base/assert.h"
 #include "node/files/file_storage.h"
 #include "node/host/host.h"
-#include "node/host/open_futures.h"
 #include "node/io/join.h"
 #include "node/io/loop_ports.h"
+#include "node/io/open_futures.h"
 #include "node/tls/certificate_watch.h"
 #include "node/tls/tls_checks.h"
 

@@ -161,20 +161,19 @@ void HostMembership::hand_over_to(ServerId to) {
 }
 
 void HostMembership::maintain(int64_t now_ms) {
-  announce_leader();
   if (handover_.active()) advance_handover(now_ms);
   if (context_.traits.reconfigures) advance_changes(now_ms);
 }
 
-void HostMembership::announce_leader() {
+bool HostMembership::announce_leader() {
   const Epoch epoch = replica_.shown_leader();
-  if (!epoch || epoch == announced_leader_) return;
+  if (!epoch || epoch == announced_leader_) return false;
   announced_leader_ = epoch;
   ++leader_changes_;
   context_.options.tell(concat(epoch.owner == roster_.self() ? "this server" : concat("server ", epoch.owner),
                                " is the leader in ", context_.protocol.info().words.epoch, " ",
                                epoch.number));
-  requests_.leader_changed();
+  return true;
 }
 
 void HostMembership::advance_handover(int64_t now_ms) {

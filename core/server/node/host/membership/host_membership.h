@@ -65,7 +65,9 @@ class HostMembership {
   void take_over_if_asked();
   /// Carries out an applied entry that asks the leader to hand over to `to`.
   void hand_over_to(ServerId to);
-  /// Announces a new leader, and advances the handover, the membership changes and the removals.
+  /// Logs and counts a change of leader. Returns whether there was one since the last call.
+  bool announce_leader();
+  /// Advances the handover, the membership changes and the removals.
   void maintain(int64_t now_ms);
   [[nodiscard]] int64_t deadline_ms() const;
 
@@ -85,7 +87,6 @@ class HostMembership {
 
  private:
   void start_change(const Result<MembershipPlan, Ending>& plan, Done done);
-  void announce_leader();
   void advance_handover(int64_t now_ms);
   void advance_changes(int64_t now_ms);
   bool begin_transfer(ServerId to);
