@@ -120,7 +120,7 @@ builds_as_parent() {
 
 # history/readers, lab, teaching, tester and the job queue's <sched.h> belong to the programs: they are neither installed nor built with the library alone.
 # The JSON parser is built only where nlohmann-json is found, and so is whatever includes the JSON writer.
-alone() { ! grep -rn --include=*.h --include=*.cpp --exclude-dir=node --exclude-dir=examples --exclude-dir=readers --exclude-dir=lab --exclude-dir=teaching --exclude-dir=tester --exclude-dir=simulation '#include <.*[/.]' core core/server/node/*/{file_logger,output_file,private_trace,trace_file}.cpp | grep -v '<tl/expected.hpp>\|json_\(parser.cpp\|writer.h\).*<nlohmann/json.hpp>\|ordered_jobs.h.*<sched.h>\|watched_files.cpp.*<\(sys/inotify\|unistd\).h>'; }
+alone() { ! grep -rn --include=*.h --include=*.cpp --exclude-dir=node --exclude-dir=examples --exclude-dir=readers --exclude-dir=lab --exclude-dir=teaching --exclude-dir=tester --exclude-dir=simulation '#include \(<.*[/.]\|"base/json_writer.h"\)' core core/server/node/*/{file_logger,output_file,private_trace,trace_file}.cpp | grep -v '<tl/expected.hpp>\|json_\(parser.cpp\|writer.h\).*<nlohmann/json.hpp>\|ordered_jobs.h.*<sched.h>\|watched_files.cpp.*<\(sys/inotify\|unistd\).h>'; }
 
 check "without servers the library needs tl::expected and no other package" alone
 check "the library is installed" cmake --install "$build" --component library --prefix "$folder/prefix"

@@ -153,10 +153,28 @@ TEST_CASE("layers: the screen includes no simulator, and shares only ui/argument
   }
 }
 
-TEST_CASE("layers: teaching and analysis are independent, and so are the tester's two front ends") {
+TEST_CASE("layers: the user interface's directories are in the order that their README gives") {
+  for (const std::string parent : {"ui/", "ui/views/"}) {
+    std::vector<std::string> order;
+    std::ifstream readme(source_path(parent + "README.md"));
+    for (std::string line; std::getline(readme, line);)
+      if (const size_t slash = line.find("/`"); line.starts_with("| ") && slash != std::string::npos)
+        order.push_back(parent + line.substr(line.find('`') + 1, slash - line.find('`')));
+    REQUIRE(order.size() >= 7);
+    const auto layer = [&](const std::string& file) {
+      return std::find_if(order.begin(), order.end(), [&](const auto& one) { return file.starts_with(one); });
+    };
+    for (const Include& include : all_includes())
+      if (layer(include.header) != order.end() && layer(include.header) > layer(include.file))
+        FAIL_CHECK(include.text());
+  }
+}
+
+TEST_CASE("layers: directories that share a target, but must not use each other, do not") {
   using Pair = std::pair<const char*, const char*>;
   for (const auto& [one, other] :
-       {Pair{"core/teaching/", "core/lab/analysis/"}, Pair{"core/tester/go/", "core/tester/maelstrom/"}}) {
+       {Pair{"core/teaching/", "core/lab/analysis/"}, Pair{"core/teaching/", "core/protocols/"},
+        Pair{"core/tester/go/", "core/tester/maelstrom/"}}) {
     REQUIRE((fs::is_directory(source_path(one)) && fs::is_directory(source_path(other))));
     for (const Include& include : all_includes())
       if ((include.file.starts_with(one) && include.header.starts_with(other)) ||

@@ -149,7 +149,7 @@ class SubprojectTest(ProjectTest):
         for path in [*(header for root in ROOTS for header in headers_in(root)), *sources]:
             self.write(f"src/{path}", "#error The user's file was included.\n")
         self.configure(f'include_directories(src)\nadd_subdirectory("{SOURCE}" paxoscope)')
-        # The units of a target have the same include directories, so one of each will do.
+        # What a target inherits from the parent is the same for all its units, so one of each will do.
         units = {re.search(r"(\w+)\.dir/", command[-3])[1]: command for command in self.commands().values()}
         self.assertLessEqual({"paxoscope_core", "paxoscope_node", "paxoscope_native"}, units.keys())
         for target, command in units.items():
