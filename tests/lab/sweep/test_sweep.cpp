@@ -49,9 +49,27 @@ TEST_CASE("sweep: an idle lab gets clients and jitter, and its faults wait for t
   CHECK(downtimes.size() == 3);
 
   const auto later = lab_with({"only E"}, 9'000'000);
-  CHECK(sweep_link(plan_of(*required(start_run(required(experiment_file(*later)), {})))) == sweep_link(plan));
+  const SweepPlan later_plan = plan_of(*later);
+  CHECK(later_plan.scenario.steps.at(0).at_us == 2'000'000 + later->now_us() % 400'000);
+  const std::string link = sweep_link(later_plan);
+  CHECK(sweep_link(plan_of(*required(start_run(required(experiment_file(*later)), {})))) == link);
   later->seek(0);
-  CHECK(sweep_link(plan_of(*later)) == sweep_link(plan));
+  CHECK(sweep_link(plan_of(*later)) == link);
+}
+
+TEST_CASE("sweep: a fault keeps its place in the heartbeat round, on which the recovery depends") {
+  // Just after a round's replies, a fault goes unnoticed for almost a whole round longer than just before.
+  const auto downtime_after = [](const char* time) {
+    const SweepPlan plan = plan_of(*required(
+        start_run(concat("title = 'T'\nprotocols = ['omnipaxos']\nduration = '5s'\n[cluster]\nservers = 5\n"
+                         "first_leader = 'A'\nelection_timeout = '400ms'\n[network]\nlatency = '10ms'\n"
+                         "[options]\ntextbook = true\n[[step]]\n"
+                         "do = ['cut B>A', 'cut C>A', 'cut D>A']\nat = ",
+                         time),
+                  {})));
+    return play_seed(*find_protocol("omnipaxos"), plan.scenario, 1).downtime_us;
+  };
+  CHECK(downtime_after("'850ms'") > downtime_after("'1190ms'") + 200'000);
 }
 
 TEST_CASE("sweep: it keeps the user's leader, replaces a slow client, and states the setup's loss") {

@@ -103,7 +103,9 @@ void use_standard_clients(WorldConfig& world) {
 void schedule_actions(const RunDigest& digest, Scenario& scenario) {
   const TimeUs timeout_us = scenario.world.election_timeout_us;
   TimeUs at_us = kTimeoutsBeforeFaults * timeout_us, recovery_us = kTimeoutsAfterFaults * timeout_us;
-  TimeUs shift_us = digest.actions.empty() ? 0 : at_us - digest.actions.front().time_us;
+  // The actions move by whole timeouts, because recovery depends on where in a heartbeat round a fault falls.
+  TimeUs shift_us =
+      digest.actions.empty() ? 0 : at_us - digest.actions.front().time_us / timeout_us * timeout_us;
   // The user's own clients keep the time that they had before the first action.
   if (digest.has_workload) shift_us = std::max<TimeUs>(shift_us, 0);
   std::vector<ScenarioStep>& steps = scenario.steps;
