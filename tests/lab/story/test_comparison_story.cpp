@@ -75,6 +75,31 @@ std::unique_ptr<Run> alone(const Run& side) {
   return run;
 }
 
+/// Checks the spans that the strip draws against the timeline, which knows nothing of them.
+void check_spans(const Run& side, std::span<const DecidingSpan> spans) {
+  // Replies and entries that were in flight when a gap began may still be decided during it.
+  constexpr TimeUs kInFlightUs = 80'000;
+  const Timeline& timeline = side.timeline();
+  TimeUs from_us = 0;
+  for (const DecidingSpan& span : spans) {
+    INFO("span from ", span.from_us, " to ", span.to_us, ", leader ", span.leader);
+    CHECK(std::exchange(from_us, span.to_us) == span.from_us);
+    CHECK(span.from_us < span.to_us);
+    for (const DownSpan& down : timeline.downs)
+      if (down.server == span.leader && down.from_us != down.to_us)
+        CHECK((down.from_us >= span.to_us || (down.to_us >= 0 && down.to_us <= span.from_us)));
+    if (span.leader != 0)
+      CHECK(std::any_of(timeline.leaders.begin(), timeline.leaders.end(), [&](const LeaderSpan& one) {
+        return one.server == span.leader && one.epoch == span.epoch && one.from_us <= span.from_us;
+      }));
+    if (!span.is_gap()) continue;
+    // No request that was sent during the gap is answered during it.
+    for (const OperationView& operation : side.observe({}).operations)
+      if (operation.end == OperationEnd::ok && operation.invoked_us > span.from_us + kInFlightUs)
+        CHECK(operation.returned_us >= span.to_us);
+  }
+}
+
 void check_closing_sentence(Run& run) {
   ComparisonOutcome outcome(run);
   outcome.advance();
@@ -90,8 +115,21 @@ void check_closing_sentence(Run& run) {
     const std::string clause = sentence.substr(begin, sentence.find(';', begin) - begin);
     const auto says = [&](const std::string& words) { return clause.find(words) != std::string::npos; };
     CHECK(says(kStillDown) == (metrics.outcome == RunOutcome::stuck));
+    const AvailabilityRecord& record = outcome.availability(side);
+    check_spans(side_of(run, side), record.spans_until(run.now_us()));
+    const std::string headline = outcome_headline(outcome, side, run.now_us()).value_or("");
+    CHECK((headline == "Still down.") == (metrics.outcome == RunOutcome::stuck));
     if (metrics.outcome == RunOutcome::stuck) continue;
-    CHECK(says("waiting for") == (metrics.downtime_us > 0));
+    TimeUs longest_us = -1;
+    for (const DecidingSpan& span : record.spans_until(run.now_us()))
+      if (span.is_gap()) longest_us = std::max(longest_us, std::min(span.to_us, run.now_us()) - span.from_us);
+    CHECK(says("cannot decide") == (longest_us >= 0));
+    if (longest_us >= 0) {
+      const std::string longest = format_metric(MetricDefinition::Unit::duration, longest_us);
+      CHECK((says("decide for " + longest) || says("decide for up to " + longest)));
+      if (metrics.outcome == RunOutcome::recovers) CHECK(headline.ends_with(longest + "."));
+    }
+    CHECK((says("downtime for clients") || says("a request waits")) == (metrics.downtime_us > 0));
     if (metrics.downtime_us > 0)
       CHECK(says(format_metric(MetricDefinition::Unit::duration, metrics.downtime_us)));
     CHECK(says("keeps its leader") ==
@@ -155,6 +193,54 @@ TEST_CASE(
     check_closing_sentence(*run);
     check_prediction(*run, story);
   }
+}
+
+struct TimedAction {
+  int time_ms;
+  const char* action;
+};
+
+/// Returns the closing sentence for OmniPaxos and Raft with five servers, the first of which leads.
+std::string closing_sentence_after(std::initializer_list<TimedAction> actions) {
+  std::string text =
+      "title = 't'\nprotocols = ['omnipaxos', 'raft']\nduration = '8s'\n[right]\nprotocol = "
+      "'raft'\n[cluster]\n"
+      "servers = 5\nfirst_leader = 'A'\nelection_timeout = '400ms'\n[network]\nlatency = '10ms'\n"
+      "[options]\nresubmit = false\ntextbook = true\n";
+  for (const auto& [time_ms, action] : actions)
+    text += concat("[[step]]\nat = '", time_ms, "ms'\ndo = '", action, "'\n");
+  const std::unique_ptr<Run> run = required(Run::create(required(load_scenario(text, "test")), {}));
+  run->run_to_end();
+  ComparisonOutcome outcome(*run);
+  outcome.advance();
+  return compare_outcomes(*run, outcome, kNames, {});
+}
+
+TEST_CASE("comparison story: the closing sentence counts a gap, whatever has ended it") {
+  CHECK(closing_sentence_after({{1000, "crash E"}}) ==
+        "Both end alike: each can decide throughout and keeps its leader.");
+  CHECK(closing_sentence_after(
+            {{1000, "crash C"}, {1000, "crash D"}, {1000, "crash E"}, {1200, "restart C"}}) ==
+        "Both end alike: each cannot decide for 200 ms, but keeps its leader.");
+  const std::string grown = closing_sentence_after({{1000, "spare F"}, {1000, "reconfigure A,B,C,D,E,F"}});
+  CAPTURE(grown);
+  CHECK(grown.starts_with("Left cannot decide for "));
+  CHECK(grown.find(" while it changes configuration, but keeps its leader; Right can decide throughout") !=
+        std::string::npos);
+}
+
+TEST_CASE("comparison story: the closing sentence does not deny the wait of a request whose server crashed") {
+  const std::string sentence = closing_sentence_after({{1003, "propose A z=3"}, {1018, "crash A"}});
+  CAPTURE(sentence);
+  CHECK(sentence.starts_with("Left cannot decide for 1.00 s, and E takes over; Right cannot decide for "));
+  CHECK(sentence.find("request") == std::string::npos);
+}
+
+TEST_CASE("comparison story: the closing sentence tells of a slow request that is no downtime") {
+  const std::string sentence =
+      closing_sentence_after({{1000, "latency A-D 250ms"}, {1000, "propose D z=3"}, {1200, "propose A w=4"}});
+  CAPTURE(sentence);
+  CHECK(sentence.find("Right can decide throughout (one request takes 525 ms)") != std::string::npos);
 }
 
 TEST_CASE("comparison story: a saved comparison plays both sides exactly, also the rest of its script") {

@@ -58,7 +58,32 @@ TEST_CASE("comparison: a request that waits for ever is not blamed on the electi
     lab.change(cmd::Perform{required(parse_action(action))});
   lab.change(cmd::CompareWith{{"raft"}});
   click_to_closing(lab);
-  CHECK(lab.value("How the sides end").find("leaves a request waiting for the last 59") != std::string::npos);
+  CHECK(lab.value("How the sides end").find("a request waits for the last 59") != std::string::npos);
+}
+
+TEST_CASE("comparison: the strip keeps a gap that healing has ended") {
+  Lab lab;
+  lab.press("Quorum loss");
+  click_to_closing(lab);
+  CHECK(lab.value("Decisions in Raft + PreVote").ends_with("no leader can decide"));
+  CHECK(lab.find("Right: Raft + PreVote: Still down.") != nullptr);
+  lab.press("Heal");
+  click_to_closing(lab);
+  const std::string lane = lab.value("Decisions in Raft + PreVote");
+  CHECK(lane.find("no leader can decide for ") != std::string::npos);
+  CHECK(lane.ends_with("C can decide"));
+}
+
+TEST_CASE("comparison: at rest, the headline, the strip and the sentence say which side has recovered") {
+  Lab lab;
+  for (const char* action : {"cut B>A", "cut C>A", "cut D>A"})
+    lab.change(cmd::Perform{required(parse_action(action))});
+  lab.change(cmd::CompareWith{{"raft"}});
+  click_to_closing(lab);
+  CHECK(lab.find("Left: OmniPaxos: Recovered after 1.20 s.") != nullptr);
+  CHECK(lab.find("Right: Raft: Still down.") != nullptr);
+  CHECK(lab.value("Decisions in OmniPaxos").find("no leader can decide for 1.20 s") != std::string::npos);
+  CHECK(lab.value("How the sides end").starts_with("OmniPaxos cannot decide for 1.20 s, and D takes over;"));
 }
 
 TEST_CASE("comparison: a script for the other protocol causes no warning, and Undo returns to it") {

@@ -28,7 +28,7 @@ bool ComparisonView::work(uint64_t max_events) {
     outcome_.reset();
     return true;
   }
-  const std::pair inputs{story_.revision(), run_.end_us()};
+  const std::pair inputs = outcome_inputs();
   if (std::exchange(measured_, inputs) != inputs || !outcome_) outcome_.emplace(run_);
   return !outcome_->advance(max_events);
 }
@@ -120,6 +120,9 @@ void ComparisonView::describe_side(size_t side, std::span<const ComparisonStory:
   const bool is_present = step != nullptr && !is_at_rest_ && step->event == run.event();
   ToldStep told =
       step != nullptr ? tell(side, *step, setting) : ToldStep{state_headline(run.observe({1, 0}))};
+  if (is_at_rest_ && knows_outcome() && !story_.story(side).has_violation() &&
+      step->find(Stage::rest)->rest != Rest::run_ends)
+    told.headline = outcome_headline(*outcome_, side, run_.now_us()).value_or(told.headline);
   const Subject subject = setting.choice.subject.value_or(told.subject.value_or(Subject::logs));
   std::string note;
   if (step != nullptr && !is_at_rest_ && (!is_present || passed.back().steps[side] != step))
@@ -142,18 +145,32 @@ void ComparisonView::describe_side(size_t side, std::span<const ComparisonStory:
 }
 
 void ComparisonView::describe_strip(const Stops& stops, size_t passed, const Setting& setting) {
-  strip_ = {};
+  const DecisionStrip before = std::exchange(strip_, {});
   strip_.now_us = run_.now_us();
-  const TimeUs first_us = std::min(stops.empty() ? 0 : stops.front().moment.time_us, strip_.now_us);
-  strip_.to_us = std::max({stops.empty() ? 0 : stops.back().moment.time_us, strip_.now_us,
-                           first_us + run_.scenario().world.election_timeout_us});
-  // A fifth of the strip shows how things stood before.
-  strip_.from_us = std::max<TimeUs>(first_us - (strip_.to_us - first_us) / 4, 0);
-  for (const size_t side : {0U, 1U})
-    strip_.lanes[side] = {setting.names[side],
-                          deciding_spans(side_of(run_, side), strip_.now_us),
-                          {},
-                          &side_of(run_, side).timeline()};
+  TimeUs first_us = std::min(stops.empty() ? 0 : stops.front().moment.time_us, strip_.now_us);
+  const TimeUs last_us = std::max({stops.empty() ? 0 : stops.back().moment.time_us, strip_.now_us,
+                                   first_us + run_.scenario().world.election_timeout_us});
+  // While the sides are being measured again, the strip keeps the past that it has shown.
+  strip_.filled_us = !knows_outcome() ? std::min({strip_.now_us, before.now_us, before.filled_us})
+                     : is_at_rest_    ? INT64_MAX
+                                      : strip_.now_us;
+  for (const size_t side : {0U, 1U}) {
+    DecisionStrip::Lane& lane = strip_.lanes[side];
+    lane.name = setting.names[side];
+    lane.timeline = &side_of(run_, side).timeline();
+    const std::span<const DecidingSpan> spans =
+        knows_outcome() ? outcome_->availability(side).spans_until(strip_.now_us) : before.lanes[side].spans;
+    for (const DecidingSpan& span : spans) {
+      if (span.from_us > strip_.filled_us) break;
+      lane.spans.push_back(span);
+      // The closing sentence counts every gap, so the strip also shows those before the first step.
+      if (span.is_gap()) first_us = std::min(first_us, span.from_us);
+    }
+  }
+  // The margins show how things stood before, and at rest how they stay.
+  const TimeUs margin_us = (last_us - first_us) / 4;
+  strip_.from_us = std::max<TimeUs>(first_us - margin_us, 0);
+  strip_.to_us = last_us + margin_us;
   const StoryStep* action = nullptr;
   for (const ComparisonStory::Stop& stop : std::span(stops).first(passed)) {
     if (stop.steps[0] != nullptr && kind_of(*stop.steps[0]) == StepKind::action) {

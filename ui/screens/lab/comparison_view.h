@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <tuple>
+#include <utility>
 
 #include "analysis/story/prediction.h"
 #include "ui/screens/lab/beside.h"
@@ -56,7 +57,12 @@ class ComparisonView {
   /// which of the outcome and the two verdicts are known.
   using Moment = std::tuple<uint64_t, uint64_t, uint64_t, size_t, std::optional<Subject>, bool, bool, bool>;
 
-  [[nodiscard]] bool knows_outcome() const { return outcome_ && outcome_->is_complete(); }
+  [[nodiscard]] std::pair<uint64_t, TimeUs> outcome_inputs() const {
+    return {story_.revision(), run_.end_us()};
+  }
+  [[nodiscard]] bool knows_outcome() const {
+    return outcome_ && outcome_->is_complete() && measured_ == outcome_inputs();
+  }
   void describe_side(size_t side, std::span<const ComparisonStory::Stop> passed, const Setting& setting);
   /// Moves the run there and back if the step is not at its side's current event.
   ToldStep tell(size_t side, const StoryStep& step, const Setting& setting);

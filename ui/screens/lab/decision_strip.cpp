@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "analysis/availability/verdict_text.h"
-#include "analysis/causes/leader_history.h"
+#include "analysis/metrics/metrics.h"
 #include "base/text.h"
 #include "ui/kit/widgets.h"
 #include "view/named_text.h"
@@ -57,6 +57,27 @@ class DecisionStripPainter {
                           std::clamp(static_cast<float>(time_us - strip_.from_us) / length, 0.0f, 1.0f));
   }
 
+  /// Returns what can be written on a span, the longest text first.
+  [[nodiscard]] std::vector<std::string> labels_of(const DecidingSpan& span) const {
+    if (span.is_start_up) return {"start-up"};
+    if (!span.is_gap()) return {server_name(context_.frame.observation, span.leader) + " can decide"};
+    const std::string label = "no leader can decide";
+    if (span.to_us > strip_.now_us) return {label};
+    const std::string length = format_metric(MetricDefinition::Unit::duration, span.to_us - span.from_us);
+    return {concat(label, " for ", length), label, length};
+  }
+
+  /// Returns a part of `area` that neither an action's line nor that of the present crosses.
+  [[nodiscard]] Rect without_lines(Rect area) const {
+    const auto avoid = [&](TimeUs time_us) {
+      if (const float x = x_of(time_us); x > area.min.x && x < area.max.x)
+        (x < area.middle().x ? area.min.x : area.max.x) = x;
+    };
+    for (const TimeUs time_us : strip_.actions) avoid(time_us);
+    avoid(strip_.now_us);
+    return area;
+  }
+
   void draw_lane(size_t side) {
     const DecisionStrip::Lane& lane = strip_.lanes[side];
     const float top = area_.min.y + pitch_ * static_cast<float>(side);
@@ -65,24 +86,23 @@ class DecisionStripPainter {
                 left_ - area_.min.x - px(8));
     canvas().AddRectFilled(bar.min, bar.max, ink.bg2, px(3));
     std::string words;
-    for (const DecisionStrip::Span& span : lane.spans) {
+    for (const DecidingSpan& span : lane.spans) {
       if (span.to_us <= strip_.from_us) continue;
-      const Rect part{{x_of(span.from_us), bar.min.y}, {x_of(span.to_us), bar.max.y}};
+      const Rect part{{x_of(span.from_us), bar.min.y},
+                      {x_of(std::min(span.to_us, strip_.filled_us)), bar.max.y}};
       const EpochColours colours = colours_of(span.epoch, *lane.timeline);
-      canvas().AddRectFilled(part.min, part.max,
-                             span.leader != 0 ? colours.fill : mix(ink.bg0, ink.danger, 0.3f));
-      const std::string label = span.leader != 0
-                                    ? server_name(context_.frame.observation, span.leader) + " can decide"
-                                    : "nothing is decided";
-      // The label keeps clear of the actions' lines.
-      Rect free = part;
-      for (const TimeUs time_us : strip_.actions)
-        if (const float x = x_of(time_us); x > free.min.x && x < free.max.x)
-          (x < free.middle().x ? free.min.x : free.max.x) = x;
-      if (text_width(Font::regular, size_, label) + px(8) <= free.width())
+      if (!span.is_start_up)
+        canvas().AddRectFilled(part.min, part.max,
+                               span.is_gap() ? mix(ink.bg0, ink.danger, 0.3f) : colours.fill);
+      const std::vector<std::string> labels = labels_of(span);
+      const Rect free = without_lines(part);
+      const auto label = std::find_if(labels.begin(), labels.end(), [&](const std::string& one) {
+        return text_width(Font::regular, size_, one) + px(8) <= free.width();
+      });
+      if (label != labels.end())
         text(canvas(), free.middle(), Align::centre, Font::regular, size_,
-             span.leader != 0 ? colours.text : ink.text, label);
-      append_item(words, "; ", label, " until ", rounded_seconds(span.to_us));
+             span.leader != 0 ? colours.text : ink.text, *label);
+      append_item(words, "; ", "from ", rounded_seconds(span.from_us), ", ", labels.front());
     }
     // The steps are notches, because dots would cover the labels.
     for (const TimeUs time_us : lane.steps)
@@ -101,28 +121,6 @@ class DecisionStripPainter {
 };
 
 }  // namespace
-
-std::vector<DecisionStrip::Span> deciding_spans(const Run& side, TimeUs now_us) {
-  LeaderHistory history(side.simulation());
-  std::vector<DecisionStrip::Span> spans = {{}};
-  const auto end_with_gap = [&](TimeUs end_us, TimeUs gap_us) {
-    if (spans.back().leader != 0 && gap_us > 0) {
-      spans.back().to_us = std::max(end_us - gap_us, spans.back().from_us);
-      spans.push_back({spans.back().to_us});
-    }
-    spans.back().to_us = end_us;
-  };
-  const LeaderChange* last = nullptr;
-  for (const LeaderChange& change : history.changes()) {
-    if (change.elected_event > side.event()) break;
-    end_with_gap(change.elected_us, change.gap_us);
-    spans.push_back({change.elected_us, 0, change.leader, change.epoch});
-    last = &change;
-  }
-  end_with_gap(side.simulation().now_us(), last != nullptr ? history.open_gap_us(*last, side.event()) : 0);
-  spans.back().to_us = now_us;
-  return spans;
-}
 
 void draw_decision_strip(Context& context, const Rect& area, const DecisionStrip& strip) {
   DecisionStripPainter(context, area, strip).draw();

@@ -1,25 +1,20 @@
-// The strip under a comparison, which shows when each side could decide entries.
+// The strip under a comparison, which shows when each side had a leader that could decide.
 #pragma once
 
 #include <array>
 #include <string>
 #include <vector>
 
+#include "analysis/metrics/availability_record.h"
 #include "engine/run/run.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {
 
 struct DecisionStrip {
-  struct Span {
-    TimeUs from_us = 0;
-    TimeUs to_us = 0;
-    ServerId leader = 0;  ///< 0 while no leader can decide.
-    Epoch epoch = {};
-  };
   struct Lane {
     std::string name;
-    std::vector<Span> spans;
+    std::vector<DecidingSpan> spans;     ///< Those that have begun.
     std::vector<TimeUs> steps;           ///< Those that have been passed.
     const Timeline* timeline = nullptr;  ///< It gives the epochs their colours.
   };
@@ -29,11 +24,10 @@ struct DecisionStrip {
   std::string last_action;
   TimeUs from_us = 0;
   TimeUs now_us = 0;
+  TimeUs filled_us = 0;  ///< The lanes are drawn up to here, which at rest is after the present.
   TimeUs to_us = 0;
 };
 
-/// Returns the spans of one side up to its current event, the last of which lasts until `now_us`.
-std::vector<DecisionStrip::Span> deciding_spans(const Run& side, TimeUs now_us);
 void draw_decision_strip(Context& context, const Rect& area, const DecisionStrip& strip);
 
 }  // namespace paxoscope::ui

@@ -89,7 +89,7 @@ void draw_sweep_heading(const Rect& area, TimeUs axis_us) {
   };
   heading(area.min.x, "Protocol", "");
   heading(columns.outcome, "Worst outcome", "and its share of seeds");
-  heading(columns.downtime, "Downtime across the seeds", "0");
+  heading(columns.downtime, "Downtime for clients, all seeds", "0");
   heading(columns.changes, "Leader", "changes");
   text(canvas(), {columns.downtime_end() - px(kStuckBarRoom), lower}, Align::right, Font::regular, 12,
        ink.text2, format_metric(MetricDefinition::Unit::duration, axis_us));

@@ -49,11 +49,12 @@ MeasuredRun::MeasuredRun(const MeasuredInputs& inputs, TimeUs end_us, uint64_t s
   play_initial_event(state_, inputs.scenario, nullptr);
 }
 
-bool MeasuredRun::advance(uint64_t max_events) {
+bool MeasuredRun::advance(uint64_t max_events, AvailabilityRecord* record) {
   const auto play_user_action = [this](RunRecorder& recorder) {
     return follows_journal_ ? play_journal_action(recorder) : play_scheduled_action(recorder);
   };
   for (; !check_ && max_events > 0; --max_events) {
+    if (record != nullptr) record->observe(state_.world, state_.progress.is_disturbed());
     const std::optional<PlayedEvent> played =
         at_limit() ? std::nullopt : play_event(state_, inputs_.scenario, end_us_, {}, play_user_action);
     if (!played) check_.emplace(state_.world, ProgressCheck::Goal::outcome);

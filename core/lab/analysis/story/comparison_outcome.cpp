@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "analysis/causes/leader_history.h"
 #include "analysis/metrics/log_transfer.h"
 #include "analysis/story/comparison_story.h"
 #include "analysis/story/phrases.h"
 #include "base/ascii.h"
 #include "base/quantity.h"
 #include "base/text.h"
+#include "view/describe_text.h"
 #include "view/named_text.h"
 
 namespace paxoscope {
@@ -18,39 +18,67 @@ std::string outage_text(TimeUs time_us) {
   return format_metric(MetricDefinition::Unit::duration, time_us);
 }
 
-/// Says what becomes of one side, without its name: "has no downtime and keeps its leader".
-std::string outcome_clause(const Run& side, const RunMetrics& metrics) {
-  if (metrics.outcome == RunOutcome::stuck) return concat("is ", kStillDown);
-  LeaderHistory history(side.simulation());
-  TimeUs gap_us = 0;
-  ServerId leader = 0;
-  bool is_reconfigured = false;
-  for (const LeaderChange& change : history.changes()) {
-    if (change.previous != 0) gap_us = std::max(gap_us, change.gap_us);
-    leader = change.leader;
-    is_reconfigured = change.cause == LeaderChange::Cause::reconfiguration;
+/// Says for how long no leader could decide until `now_us`, which is what the strip shows.
+std::string gaps_clause(const AvailabilityRecord& record, TimeUs now_us) {
+  const GapSummary gaps = record.gaps_until(now_us);
+  const DecidingSpan& last = record.spans_until(now_us).back();
+  if (gaps.count == 0) return last.is_start_up ? "is still starting" : "can decide throughout";
+  const std::string longest = outage_text(gaps.longest_us);
+  if (gaps.count > 1) return concat("cannot decide for up to ", longest, " at a time");
+  return concat("cannot decide for ", longest, last.is_gap() ? " so far" : "");
+}
+
+/// Says how long requests waited, with a figure of the Metrics tool. It never says that none did, because a
+/// request may have lost its server.
+std::string waiting_clause(const Run& side, const RunMetrics& metrics) {
+  if (metrics.downtime_us == 0) {
+    // One of the user's requests can wait long without an outage, while others complete.
+    const bool is_slow =
+        !metrics.has_clients && metrics.total.max_us > side.scenario().world.election_timeout_us;
+    return is_slow ? concat(" (one request takes ", outage_text(metrics.total.max_us), ")") : "";
   }
-  const char* at_most = metrics.leader_changes > 1 ? "up to " : "";
-  std::string outage = "has no downtime";
-  if (metrics.downtime_us > 0) {
-    // Nothing but the end of the run limits the wait of a single request that is still open at rest.
-    const bool is_open = !metrics.has_clients &&
-                         metrics.downtime_us > side.simulation().state().downtime.downtime_us(side.now_us());
-    outage = concat(metrics.has_clients ? "keeps clients waiting for "
-                    : is_open           ? "leaves a request waiting for the last "
-                                        : "keeps a request waiting for ",
-                    is_open ? "" : at_most, outage_text(metrics.downtime_us), is_open ? " of the run" : "");
-  } else if (gap_us > 0 && metrics.leader_changes > 0) {
-    outage = concat("keeps no request waiting, but cannot decide for ", at_most, outage_text(gap_us));
-  }
-  if (metrics.outcome == RunOutcome::unstable) return outage + " and keeps changing its leader";
-  if (metrics.leader_changes > 1)
-    return concat(outage, " and changes its leader ", metrics.leader_changes, " times");
+  // Nothing but the end of the run limits the wait of a single request that is still open at rest.
+  const bool is_open = !metrics.has_clients &&
+                       metrics.downtime_us > side.simulation().state().downtime.downtime_us(side.now_us());
+  return is_open ? concat(" (a request waits for the last ", outage_text(metrics.downtime_us), " of the run)")
+                 : concat(" (downtime for clients: ", outage_text(metrics.downtime_us), ")");
+}
+
+/// Says what becomes of the side's leader, as the end of a clause.
+std::string leader_clause(const Run& side, const RunMetrics& metrics, const AvailabilityRecord& record) {
+  if (metrics.outcome == RunOutcome::unstable) return " and keeps changing its leader";
+  if (metrics.leader_changes > 1) return concat(" and changes its leader ", metrics.leader_changes, " times");
+  const DecidingSpan& last = record.spans_until(metrics.end_us).back();
   if (metrics.leader_changes == 1)
-    return concat(outage, ", and ", server_name(side.names(), leader), " takes over");
-  return outage + (is_reconfigured && metrics.has_clients && metrics.downtime_us > 0
-                       ? " while its new configuration holds an election, but keeps its leader"
-                       : " and keeps its leader");
+    return last.leader != 0 ? concat(", and ", server_name(side.names(), last.leader), " takes over")
+                            : " and changes its leader once";
+  return record.gaps_until(metrics.end_us).count == 0 ? " and keeps its leader" : ", but keeps its leader";
+}
+
+/// Returns whether there is just one gap, and it lies between the leaders of two configurations.
+bool is_gap_between_configurations(const AvailabilityRecord& record, TimeUs now_us) {
+  const std::span<const DecidingSpan> spans = record.spans_until(now_us);
+  if (record.gaps_until(now_us).count != 1) return false;
+  for (size_t i = 1; i + 1 < spans.size(); ++i)
+    if (spans[i].is_gap())
+      return spans[i - 1].leader != 0 && spans[i + 1].epoch.configuration > spans[i - 1].epoch.configuration;
+  return false;
+}
+
+/// Says what becomes of one side, without its name: "can decide throughout and keeps its leader".
+std::string outcome_clause(const Run& run, const ComparisonOutcome& outcome, size_t side) {
+  const Run& own = side_of(run, side);
+  const RunMetrics& metrics = outcome.metrics(side);
+  const AvailabilityRecord& record = outcome.availability(side);
+  if (metrics.outcome == RunOutcome::stuck) {
+    const ServerId leader = record.spans_until(run.now_us()).back().leader;
+    if (leader == 0) return concat("is ", kStillDown);
+    return concat("is ", kStillDown, " for its clients, although ", server_name(own.names(), leader),
+                  " leads a quorum");
+  }
+  return concat(gaps_clause(record, run.now_us()),
+                is_gap_between_configurations(record, run.now_us()) ? " while it changes configuration" : "",
+                waiting_clause(own, metrics), leader_clause(own, metrics, record));
 }
 
 /// Returns the rule that keeps a side from recovering, as the end of a sentence. It may be empty.
@@ -93,7 +121,7 @@ ComparisonOutcome::ComparisonOutcome(const Run& run)
 bool ComparisonOutcome::advance(uint64_t max_events) {
   for (const size_t side : {0U, 1U}) {
     while (!has_ended_[side]) {
-      has_ended_[side] = !runs_[side].advance(max_events);
+      has_ended_[side] = !runs_[side].advance(max_events, &availability_[side]);
       if (has_ended_[side]) metrics_[side] = runs_[side].metrics(kDefaultMetricsWindowUs);
       if (max_events != UINT64_MAX) break;
     }
@@ -102,11 +130,23 @@ bool ComparisonOutcome::advance(uint64_t max_events) {
   return is_complete_;
 }
 
+std::optional<std::string> outcome_headline(const ComparisonOutcome& outcome, size_t side, TimeUs now_us) {
+  const RunOutcome ending = outcome.metrics(side).outcome;
+  if (ending == RunOutcome::stuck) return concat(capital(kStillDown), ".");
+  const AvailabilityRecord& record = outcome.availability(side);
+  const GapSummary gaps = record.gaps_until(now_us);
+  if (ending != RunOutcome::recovers || gaps.count == 0 || record.spans_until(now_us).back().leader == 0)
+    return std::nullopt;
+  return gaps.count == 1
+             ? concat("Recovered after ", outage_text(gaps.longest_us), ".")
+             : concat("Recovered from ", gaps.count, " gaps of up to ", outage_text(gaps.longest_us), ".");
+}
+
 std::string compare_outcomes(const Run& run, const ComparisonOutcome& outcome, const SideNames& names,
                              const std::array<const ProgressReport*, 2>& reports) {
   SideNames clauses, causes, transfers;
   for (const size_t side : {0U, 1U}) {
-    clauses[side] = outcome_clause(side_of(run, side), outcome.metrics(side));
+    clauses[side] = outcome_clause(run, outcome, side);
     causes[side] = cause_clause(outcome.metrics(side), reports[side]);
     transfers[side] = transfer_clause(side_of(run, side));
   }

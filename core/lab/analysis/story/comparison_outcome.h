@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <optional>
 #include <string>
 
 #include "analysis/metrics/measured_run.h"
@@ -20,19 +21,25 @@ class ComparisonOutcome {
   /// Plays at most `max_events` more events of each side. Returns whether both have been measured.
   bool advance(uint64_t max_events = UINT64_MAX);
   [[nodiscard]] bool is_complete() const { return is_complete_; }
-  /// Requires is_complete().
+  /// These two require is_complete().
   [[nodiscard]] const RunMetrics& metrics(size_t side) const { return metrics_[side]; }
+  [[nodiscard]] const AvailabilityRecord& availability(size_t side) const { return availability_[side]; }
 
  private:
   std::array<MeasuredInputs, 2> inputs_;
   std::array<MeasuredRun, 2> runs_;
   std::array<bool, 2> has_ended_ = {};
   std::array<RunMetrics, 2> metrics_;
+  std::array<AvailabilityRecord, 2> availability_;
   bool is_complete_ = false;
 };
 
-/// Returns a sentence with each side's downtime and its cause, and another one if servers were added. `run`
-/// must be at rest. `reports` are the verdicts on its sides; without them, no cause is named.
+/// Returns "Recovered after 1.20 s." or "Still down." for a side that is at rest at `now_us`. Returns nothing
+/// if the side could decide throughout, or has not settled.
+std::optional<std::string> outcome_headline(const ComparisonOutcome& outcome, size_t side, TimeUs now_us);
+
+/// Returns a sentence with each side's gaps, its downtime and their cause, and another one if servers were
+/// added. `run` must be at rest. `reports` are the verdicts on its sides; without them, no cause is named.
 std::string compare_outcomes(const Run& run, const ComparisonOutcome& outcome, const SideNames& names,
                              const std::array<const ProgressReport*, 2>& reports);
 

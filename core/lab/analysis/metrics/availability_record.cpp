@@ -1,0 +1,44 @@
+#include "analysis/metrics/availability_record.h"
+
+#include <algorithm>
+
+#include "engine/run/properties/scores.h"
+#include "world/connectivity.h"
+#include "world/world.h"
+
+namespace paxoscope {
+
+void AvailabilityRecord::observe(const World& world, bool is_disturbed) {
+  DecidingSpan next{.from_us = world.now_us(),
+                    .leader = established_leader(world, Connectivity(world, Flapping::as_now))};
+  if (next.leader != 0) next.epoch = world.host(next.leader)->facts.leads;
+  if (next.leader != 0 && is_placeholder_leader(world, next.leader)) placeholder_ = next.epoch;
+  if (spans_.back().is_start_up && !is_disturbed && (next.leader == 0 || next.epoch == placeholder_)) return;
+  // Several events can share a time, and only the state after the last of them lasts.
+  if (spans_.back().from_us == next.from_us) spans_.pop_back();
+  if (!spans_.empty()) {
+    DecidingSpan& last = spans_.back();
+    const bool continues = !last.is_start_up && last.leader == next.leader && last.epoch == next.epoch;
+    last.to_us = continues ? next.to_us : next.from_us;
+    if (continues) return;
+  }
+  spans_.push_back(next);
+}
+
+std::span<const DecidingSpan> AvailabilityRecord::spans_until(TimeUs time_us) const {
+  const auto end = std::partition_point(spans_.begin(), spans_.end(),
+                                        [&](const DecidingSpan& span) { return span.from_us <= time_us; });
+  return {spans_.data(), static_cast<size_t>(end - spans_.begin())};
+}
+
+GapSummary AvailabilityRecord::gaps_until(TimeUs time_us) const {
+  GapSummary gaps;
+  for (const DecidingSpan& span : spans_until(time_us)) {
+    if (!span.is_gap()) continue;
+    ++gaps.count;
+    gaps.longest_us = std::max(gaps.longest_us, std::min(span.to_us, time_us) - span.from_us);
+  }
+  return gaps;
+}
+
+}  // namespace paxoscope
