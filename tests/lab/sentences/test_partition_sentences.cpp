@@ -16,6 +16,11 @@ TEST_CASE("no vote is called split while no candidate can reach a majority") {
   CHECK(retries > 0);
 }
 
+TEST_CASE("a message on a cut link is not blamed on the network's losses") {
+  const auto run = faulty_runs::after("raft", {"isolate A", "propose A q=1"});
+  CHECK(run->observe({1, 0}).event.reasons.find("Cut links stop the AppendEntries") != std::string::npos);
+}
+
 TEST_CASE("a leader is not called old while the server with the higher ballot is only preparing") {
   const auto run = faulty_runs::after("omnipaxos", {"cut A-B"});
   while (run->observe({1, 0}).servers[1].role != Role::preparing) REQUIRE(run->step(StepUnit::change));

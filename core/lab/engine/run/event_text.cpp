@@ -183,8 +183,17 @@ void add_outcomes(const EventParts& parts, const Observation& after, std::vector
   for (const HistoryEvent& event : parts.clients)
     if (event.ends() && ++ends <= kMaxNamedEnds) reasons.push_back(operation_end_sentence(event));
   if (ends > kMaxNamedEnds) reasons.push_back(concat("In all, ", ends, " client operations end."));
-  if (!parts.lost.empty() && !parts.chatter)
-    reasons.push_back(concat("The network loses the ", spoken_messages(parts.lost, after.names), "."));
+  if (parts.chatter) return;
+  std::vector<MessageView> cut, unlucky;
+  for (const MessageView& message : parts.lost) {
+    const bool is_cut = std::any_of(after.links.begin(), after.links.end(), [&](const LinkView& link) {
+      return link.from == message.from && link.to == message.to && (!link.up || link.in_outage);
+    });
+    (is_cut ? cut : unlucky).push_back(message);
+  }
+  const bool is_one_link = std::all_of(cut.begin(), cut.end(), [&](const MessageView& one) { return one.to == cut.front().to; });
+  if (!cut.empty()) reasons.push_back(concat(is_one_link ? "A cut link stops the " : "Cut links stop the ", spoken_messages(cut, after.names), "."));
+  if (!unlucky.empty()) reasons.push_back(concat("The network loses the ", spoken_messages(unlucky, after.names), "."));
 }
 
 /// Names the futures that resolved, where the protocol has futures to show.
