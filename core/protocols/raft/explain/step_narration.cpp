@@ -62,7 +62,7 @@ when timeout.voter+(voters)
 
 when vote.sticky+(leader) vote.on(term)
 = {s} ignores {from}'s RequestVote for term {term}.
-- [{leader = s}] {s} is the leader of term {epoch}, and steps down only if it loses its majority.
+- [{leader = s}] {s} is the leader of term {epoch}, and a RequestVote alone does not depose it.
 | {s} has heard from the leader, {leader}, within the last election timeout, so it stays in term {epoch}.
 | A leader's lease may still rely on {s}'s promise not to vote.
 
