@@ -13,9 +13,10 @@ enum class Subject : uint8_t { election, leader_change, logs, futures, reconfigu
 /// its progress, and leaves out those that it does not have; the story words the others. The comments name
 /// the placeholders that a stage's texts may use.
 enum class Stage : uint8_t {
-  action,     ///< The user or the script acts.
-  remark,     ///< The script reaches a step that has a title.
-  violation,  ///< An invariant is violated.
+  action,        ///< The user or the script acts.
+  remark,        ///< The script reaches a step that has a title.
+  violation,     ///< An invariant is violated.
+  late_arrival,  ///< The message {m} from {o}, which an action has delayed or duplicated, reaches {s}.
 
   leader_missed,  ///< The heartbeat rounds of {set} are about to end without a reply from the leader, {o}.
   quorum_lost,    ///< The servers {set} have heard too few others in their last round. {s} is the latest.
@@ -31,10 +32,11 @@ enum class Stage : uint8_t {
   leader_announced,        ///< The servers {set}, a quorum, know that {s} leads {b}.
   followers_synchronized,  ///< The servers {set}, a quorum, have accepted {s}'s log in {b}.
   first_decision,          ///< The new leader {s} decides the entry {e} at index {i}.
-  stepped_down,            ///< {s} no longer leads {b}, or gives it up after a majority has joined it.
-  caught_up,               ///< The servers {set} follow {o} in {b} again. {s} is the latest.
-  elections_repeat,        ///< More elections fail, which the servers {set} start.
-  leaders_repeat,          ///< {s} takes over. That is the first of many changes among the servers {set}.
+  stepped_down,  ///< {s} no longer leads {b}, or gives it up after a majority has joined it: {yields} says
+                 ///< which. {o}, if any, has told it.
+  caught_up,     ///< The servers {set} follow {o} in {b} again. {s} is the latest.
+  elections_repeat,  ///< More elections fail, which the servers {set} start.
+  leaders_repeat,    ///< {s} takes over. That is the first of many changes among the servers {set}.
 
   proposed,            ///< {s} receives {e}. {proposal} calls it a proposal if it is a command.
   appended,            ///< The leader {s} appends {e} at index {i}. It has waited at {o}, if any.
@@ -45,7 +47,9 @@ enum class Stage : uint8_t {
   decided,             ///< {s} is the first to decide {e} at index {i}.
   decided_everywhere,  ///< All running members, {set}, have decided {e} at index {i}.
   client_served,       ///< {s} decides {e}, the first command of a background client since the latest action.
-  read_answered,       ///< {s} answers the read {e} without an entry.
+  read_answered,       ///< {s} gives the user the result of {e}, a read or a compare-and-set.
+  client_timed_out,    ///< The client {k} has no answer to {e} from {o}. It resends {e} to {s}, or gives up.
+  client_answered,     ///< That client's wait for {e} ends, at {s}.
   entry_overwritten,   ///< The servers {set} have lost {e}, at index {i}. {lost} says how.
   entry_displaced,     ///< Another entry is chosen at index {i}, where the servers {set} still have {e}.
 

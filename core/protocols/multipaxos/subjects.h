@@ -8,9 +8,9 @@ namespace paxoscope::multipaxos {
 inline constexpr StageText kPrepares = {
     Stage::campaign, "{o} sends Prepare", "{o} starts phase 1 with ballot {b}.",
     "{why} It asks for promises, with one Prepare for all the log slots that it has not seen decided."};
-inline constexpr StageText kRivals = {Stage::rival_campaigns, "{set} send Prepare",
-                                      "{set} each start phase 1.",
-                                      "{cause} The highest of their ballots will outbid the others."};
+inline constexpr StageText kRivals = {
+    Stage::rival_campaigns, "{set} send Prepare", "{set} each start phase 1.",
+    "{cause} An acceptor that has promised one of these ballots refuses the lower ones."};
 inline constexpr StageText kRefuses = {Stage::support_refused, "{o} gets no promise",
                                        "{set} {does|do} not promise {o}'s ballot, {b}.", "{event} {why}"};
 inline constexpr StageText kPromised = {
@@ -35,7 +35,7 @@ inline constexpr StageText kLeaderChangeStages[] = {
      "{s} leads with ballot {b}, and merges the promised logs.",
      "{reasons} In each slot, the value with the highest ballot wins."},
     {Stage::first_decision, "First decision", "{s} decides {e} in slot {i}.",
-     "{reasons} The leader change is complete."},
+     "{why} It is the first new decision in ballot {b}."},
 };
 
 inline constexpr StageText kLogStages[] = {

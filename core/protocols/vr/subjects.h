@@ -10,13 +10,13 @@ inline constexpr StageText kLeaderChangeStages[] = {
      "{why} Nobody is elected: the view number determines the next primary, which is {o}."},
     {Stage::majority_joined, "A majority joins", "{set} {has|have} moved to view {b}.",
      "They accept nothing more from the old primary. DoViewChange messages will take their logs to {s}."},
-    {Stage::campaign_failed, "View {b} cannot start", "View {b} cannot start."},
+    {Stage::campaign_failed, "View {b} cannot start", "View {b} cannot start for now."},
     {Stage::leader_established, "{s} takes over", "{s} becomes the primary of view {b}, and {adopts}.",
      "{comparison} The log from the latest view that had a primary wins, and length only breaks a tie."},
     {Stage::followers_synchronized, "Backups synchronize", "{set} {has|have} {s}'s log in view {b}.",
      "{cause} A backup enters a view only together with that view's log."},
     {Stage::first_decision, "First commit", "{s} commits {e} at op-number {i}.",
-     "{why} The view change is complete."},
+     "{why} It is the first new commit in view {b}."},
 };
 
 inline constexpr StageText kLogStages[] = {

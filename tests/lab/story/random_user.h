@@ -18,18 +18,18 @@ inline constexpr const char* kVariants[] = {
     "multipaxos", "multipaxos-quiet", "vr",   "vr-diskless"};
 
 /// The scenario is short, so that most stories continue beyond its end.
-inline std::string random_scenario(const char* protocol, Rng& rng) {
+inline std::string random_scenario(const char* protocol, Rng& rng, const char* client_settings = "") {
   const auto servers = 3 + rng.below(7);
   const bool is_flexible = rng.below(8) == 0 && find_protocol(protocol)->info().traits.flexible_quorums;
-  return concat("title = \"t\"\nprotocols = [\"", protocol,
-                "\"]\nduration = \"3s\"\n[cluster]\nservers = ", servers,
-                is_flexible ? "\nwrite_quorum = 2" : "",
-                "\nfirst_leader = \"A\"\nelection_timeout = \"400ms\"\n[network]\nlatency = ",
-                rng.below(2) == 0 ? "\"10ms\"" : "[\"2ms\", \"20ms\"]",
-                "\n[options]\nresubmit = ", rng.below(4) == 0 ? "true" : "false",
-                "\ntextbook = ", rng.below(3) != 0 ? "true" : "false",
-                rng.below(6) == 0 ? "\n[[client]]\nserver = \"B\"\nthink = \"200ms\"" : "",
-                "\n[[step]]\nat = \"500ms\"\ndo = \"propose A x=0\"\n");
+  return concat(
+      "title = \"t\"\nprotocols = [\"", protocol, "\"]\nduration = \"3s\"\n[cluster]\nservers = ", servers,
+      is_flexible ? "\nwrite_quorum = 2" : "",
+      "\nfirst_leader = \"A\"\nelection_timeout = \"400ms\"\n[network]\nlatency = ",
+      rng.below(2) == 0 ? "\"10ms\"" : "[\"2ms\", \"20ms\"]",
+      "\n[options]\nresubmit = ", rng.below(4) == 0 ? "true" : "false",
+      "\ntextbook = ", rng.below(3) != 0 ? "true" : "false",
+      rng.below(6) == 0 ? concat("\n[[client]]\nserver = \"B\"\nthink = \"200ms\"", client_settings) : "",
+      "\n[[step]]\nat = \"500ms\"\ndo = \"propose A x=0\"\n");
 }
 
 /// Returns what the user does with one of the lab's buttons. It may be impossible.

@@ -123,8 +123,18 @@ inline bool is_borne_out(const Milestone& milestone, const Observation& seen, co
     case Stage::decided_everywhere:
       return all_named(has_decided);
     case Stage::future_resolved:
-    case Stage::read_answered:
       return has_future(FutureState::resolved);
+    case Stage::read_answered:
+    case Stage::client_timed_out:
+    case Stage::client_answered:
+      for (uint64_t at = world.history().length(); at > 0 && world.history().at(at).event == milestone.event;
+           --at)
+        if (const HistoryEvent& one = world.history().at(at);
+            one.server == milestone.server && one.command.label() == milestone.entry.label)
+          return true;
+      return false;
+    case Stage::late_arrival:
+      return seen.event.message_id == milestone.message->id && seen.event.server == milestone.server;
     case Stage::future_cancelled:
       return has_future(FutureState::cancelled);
     case Stage::future_lost:

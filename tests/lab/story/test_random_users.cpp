@@ -143,11 +143,23 @@ void check_nothing_is_left_out(StoryReader& reader, const std::string& rest_reas
   CHECK(rest.rest != Rest::run_ends);
 }
 
+/// A campaign that is said to fail does not win before the next action.
+void check_failures_are_final(const Story& story) {
+  std::set<Epoch> failed;
+  for (const StoryStep& step : story.steps()) {
+    for (const Milestone& one : step.milestones) {
+      if (one.stage == Stage::action) failed.clear();
+      if (one.stage == Stage::campaign_failed && !one.is_poll) failed.insert(one.epoch);
+      if (one.stage == Stage::leader_established) CHECK_FALSE(failed.contains(one.epoch));
+    }
+  }
+}
+
 void play_random_user(uint64_t seed, std::set<Stage>& stages) {
   constexpr size_t kMaxPressesPerAction = 25;
   Rng rng(seed);
   const char* protocol = kVariants[seed % std::size(kVariants)];
-  const std::string toml = random_scenario(protocol, rng);
+  const std::string toml = random_scenario(protocol, rng, seed % 3 == 0 ? "" : "\ntries = 3");
   StoryReader reader(required(Run::create(required(load_scenario(toml, "test")), {protocol, seed, {}})));
   Run& run = reader.run();
   run.run_until(1'000'000);
@@ -155,8 +167,10 @@ void play_random_user(uint64_t seed, std::set<Stage>& stages) {
   INFO("seed ", seed, ", ", std::string(protocol), ":", done);
   const int actions = 1 + static_cast<int>(rng.below(6));
   for (int number = 1; number <= actions; ++number) {
-    for (const std::string& action : random_actions(run, rng, number))
+    for (std::string action : random_actions(run, rng, number)) {
+      if (action.starts_with("drop") && seed % 2 == 0) action.replace(0, 4, "duplicate");
       if (reader.try_action(action)) done += concat(" ", run.event() - 1, " ", action, ";");
+    }
     if (number == actions) break;
     for (uint64_t presses = rng.below(2) == 0 ? rng.below(4) : rng.below(12); presses > 0; --presses)
       reader.next();
@@ -188,6 +202,7 @@ void play_random_user(uint64_t seed, std::set<Stage>& stages) {
     check_step(run, fresh, step, told, seen);
     for (const Milestone& milestone : step.milestones) stages.insert(milestone.stage);
   }
+  check_failures_are_final(fresh);
   const SimulatedFacts facts(run.world());
   for (const Suggestion& suggestion :
        suggest_actions(phrases_of(fresh.run()), facts, ClusterStanding(facts), "w=9")) {

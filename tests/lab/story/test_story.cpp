@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "analysis/story/told_story.h"
+#include "analysis/subjects/describe_subject.h"
 #include "engine/link/link.h"
 #include "engine/run/run_inputs.h"
 #include "tests/lab/story/story_reader.h"
@@ -203,6 +204,145 @@ TEST_CASE("story: odd clusters come to rest, and say why") {
   StoryReader reader = settled_cluster("raft");
   act_and_read(reader, {"crash A"});
   act_and_read(reader, {"byzantine A", "twin A"});
+}
+
+/// Returns the story of three servers of which A leads first. Each of `steps` is a time and a list of
+/// actions.
+Lines scripted_story(const char* protocol, std::initializer_list<std::pair<const char*, const char*>> steps,
+                     const char* more = "") {
+  std::string toml = concat("title = \"t\"\nprotocols = [\"", protocol,
+                            "\"]\nduration = \"8s\"\n[cluster]\nservers = 3\nfirst_leader = \"A\"\n", more);
+  for (const auto& [time, actions] : steps)
+    toml += concat("\n[[step]]\nat = \"", time, "\"\ndo = [", actions, "]\n");
+  const std::unique_ptr<Run> run = required(start_run(toml, {}));
+  return lines_of(required(tell_story(*run, run->end_us())));
+}
+
+void check_never_tells(const Lines& lines, const char* part) {
+  for (const std::string& line : lines) CHECK_MESSAGE(line.find(part) == std::string::npos, line);
+}
+
+TEST_CASE("story: a server has missed only the entries that its log lacked") {
+  for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
+    CAPTURE(std::string(protocol));
+    StoryReader reader = settled_cluster(protocol);
+    act_and_read(reader, {"crash E"});
+    check_never_tells(act_and_read(reader, {"restart E"}), "had missed");
+    act_and_read(reader, {"crash E", "propose A y=2", "propose A z=3"});
+    check_tells(act_and_read(reader, {"restart E"}), {"E had missed 2 "});
+  }
+}
+
+TEST_CASE("story: a server that catches up by a snapshot is said to") {
+  for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
+    CAPTURE(std::string(protocol));
+    StoryReader reader = settled_cluster(protocol);
+    act_and_read(reader, {"crash E", "propose A y=2"});
+    act_and_read(reader, {"snapshot A"});
+    check_tells(act_and_read(reader, {"restart E"}), {"has installed a snapshot from A"});
+  }
+}
+
+TEST_CASE("story: a follower that keeps an entry which its leader lacks has not caught up") {
+  StoryReader reader = settled_cluster("raft");
+  act_and_read(reader, {"partition A,B|C,D,E", "propose B z=3"});
+  const Lines lines = act_and_read(reader, {"heal all"});
+  check_tells(lines, {"z=3 at index 2, and", "A follower keeps such an entry until"});
+  check_never_tells(lines, "caught up");
+}
+
+TEST_CASE("story: a membership change that the new leader lacks is not announced again") {
+  StoryReader reader = settled_cluster("raft");
+  act_and_read(reader, {"isolate A", "spare F", "reconfigure A,B,C,D,E,F"});
+  check_never_tells(act_and_read(reader, {"heal all"}), "becomes a learner");
+  const Observation seen = reader.run().observe({});
+  const SubjectPicture picture = describe_subject(
+      {reader.story().run(), reader.story().catalogue(), seen, Subject::reconfiguration, nullptr});
+  for (const PictureTable::Row& row : picture.summary.rows)
+    CHECK(plain_text(row.cells.front()) != "Learners");
+}
+
+TEST_CASE("story: only a server that a change removes can be shut down") {
+  StoryReader reader = settled_cluster("raft");
+  check_never_tells(act_and_read(reader, {"spare F", "reconfigure A,B,C,D,E,F"}), "shut down");
+  check_tells(act_and_read(reader, {"reconfigure A,B,C,D,F"}),
+              {"E is no longer a member, and can be shut down."});
+}
+
+TEST_CASE("story: reads and compare-and-sets are told with their results") {
+  for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
+    CAPTURE(std::string(protocol));
+    StoryReader reader = settled_cluster(protocol);
+    check_tells(act_and_read(reader, {"propose B get x"}), {"B answers get x with 1."});
+    check_tells(act_and_read(reader, {"propose A get y"}), {"A answers get y: y has no value."});
+    check_tells(act_and_read(reader, {"propose B cas x 7 8"}), {"it has failed, because x was not 7."});
+    check_tells(act_and_read(reader, {"propose B cas x 1 8"}), {"B answers cas x 1 8: it has succeeded."});
+  }
+}
+
+TEST_CASE("story: a cancelled read has its own reason, and not a heartbeat's") {
+  const Lines lines = scripted_story("raft", {{"500ms", R"("isolate A", "propose A get x")"}});
+  check_tells(lines, {"A cancels get x. A reports that no leader could confirm the read in time."});
+}
+
+TEST_CASE("story: a client's retry and its answer come before rest") {
+  const char* client =
+      "[[client]]\nserver = \"A\"\nstart = \"500ms\"\nmix = \"append\"\noperations = 1\ntimeout = "
+      "\"900ms\"\ntries = 0";
+  for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
+    CAPTURE(std::string(protocol));
+    check_tells(scripted_story(protocol, {{"501ms", R"("crash A")"}}, client),
+                {"Client k1 times out, and resends", "B answers client k1's", "Nothing more happens"});
+  }
+}
+
+TEST_CASE("story: a fault says what keeps the leader from deciding") {
+  check_tells(scripted_story("raft", {{"500ms", R"("cut B>A,C>A")"}}),
+              {"Its messages still reach B and C, but the replies are lost."});
+  check_tells(scripted_story("raft", {{"500ms", R"("disk A full", "crash B")"}}, "[disk]\nlatency = \"3ms\""),
+              {"still reaches C, and a majority is 2. But A has a full disk."});
+}
+
+TEST_CASE("story: restarts make servers forget, but undo no commit") {
+  const auto restart_all = [](const char* protocol) {
+    return scripted_story(protocol,
+                          {{"400ms", R"("propose A x=1")"},
+                           {"800ms", R"("crash A", "crash B", "crash C")"},
+                           {"1s", R"("restart A", "restart B", "restart C")"}},
+                          "[options]\ntextbook = true");
+  };
+  check_tells({restart_all("raft").back()}, {"x=1 was committed earlier"});
+  check_tells({restart_all("vr-diskless").back()}, {"A, B and C have lost their state"});
+}
+
+TEST_CASE("story: a deposed leader's refusal has its reason") {
+  check_tells(scripted_story("raft", {{"400ms", R"("isolate C", "propose A x=1")"},
+                                      {"450ms", R"("heal A-C", "fire C election")"}}),
+              {"which is higher, from C. Now in term 2, A refuses its vote: C's log is less up-to-date."});
+}
+
+TEST_CASE("story: a leader that has led from the start has no first commit") {
+  check_never_tells(scripted_story("vr", {}, "[[client]]\nserver = \"B\""), "first new commit");
+}
+
+TEST_CASE("story: a campaign is told before its promises, even if a rival's follows") {
+  const std::unique_ptr<Run> run = required(start_run(R"(title = "t"
+protocols = ["multipaxos"]
+duration = "5s"
+[cluster]
+servers = 3
+logs = ["A: 1 1", "B: 1 1", "C: 1 1"]
+[[step]]
+at = "0ms"
+do = "crash A"
+)",
+                                                      {}));
+  check_tells(lines_of(required(tell_story(*run, run->end_us()))), {"B starts phase 1", "have promised 2·B"});
+}
+
+TEST_CASE("story: a delayed message's arrival is told") {
+  check_tells(scripted_story("raft", {{"505ms", R"("propose A x=1", "delay AppendEntries A>B by 60ms")"}}),
+              {"is delayed", "A's late AppendEntries reaches B."});
 }
 
 TEST_CASE("story: nothing is called safe in a run that is not") {

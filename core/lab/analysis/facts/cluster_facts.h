@@ -11,6 +11,7 @@
 
 #include "replica/facts.h"
 #include "replica/options.h"
+#include "view/client_history.h"
 #include "view/observation.h"
 #include "world/action.h"
 
@@ -38,6 +39,8 @@ struct EntryName {
   std::string label = {};
   uint64_t identity = 0;  ///< Equals FutureLife::attempt_id, if the entry is a future's.
   Kind kind = Kind::command;
+  uint64_t request =
+      0;  ///< The same for all attempts of one request. It is 0 for a no-op, and in a recording.
 
   bool operator==(const EntryName&) const = default;
 };
@@ -54,6 +57,8 @@ struct FutureChange {
   ServerId server = 0;
   LogIndex index = 0;
   EntryName entry = {};
+  const char* cause = "";  ///< As News::reason.
+  Epoch ended_by = {};
 };
 
 struct MessageFacts {
@@ -64,6 +69,8 @@ struct MessageFacts {
   std::string_view type = {};  ///< Empty for a heartbeat.
   ReplyKind reply = ReplyKind::none;
   Epoch epoch = {};
+  bool has_snapshot = false;
+  bool is_late = false;  ///< An action has delayed it, or made it as a duplicate.
 };
 
 /// What one event has done.
@@ -79,7 +86,9 @@ struct FactsStep {
   // Only a simulation has these.
   std::optional<Action> action = {};
   std::optional<MessageFacts> delivered = {};
-  std::vector<MessageFacts> sent = {};  ///< Without heartbeats.
+  std::vector<MessageFacts> sent = {};      ///< Without heartbeats.
+  std::vector<HistoryEvent> requests = {};  ///< What the clients and the user have sent and been told.
+  bool is_client_timeout = false;
 };
 
 enum class QuorumUse : uint8_t { electing, accepting };

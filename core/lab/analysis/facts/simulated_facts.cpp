@@ -12,7 +12,8 @@ EntryName name_of_command(const Command& command) {
   return {std::string(command.label()), command.identity(),
           command.client != 0   ? EntryName::Kind::client_command
           : command.number != 0 ? EntryName::Kind::command
-                                : EntryName::Kind::no_op};
+                                : EntryName::Kind::no_op,
+          uint64_t{command.client} << 32U | command.number};
 }
 
 ServerSet SimulatedFacts::servers() const {

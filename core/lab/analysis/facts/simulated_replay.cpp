@@ -19,6 +19,8 @@ std::unique_ptr<RunReplay> SimulatedReplay::copy() const {
 
 std::optional<FactsStep> SimulatedReplay::advance() {
   step_ = {};
+  const History& history = state_.world.history();
+  const uint64_t known = history.length(), timeouts = state_.world.client_timeouts();
   const std::optional<PlayedEvent> played = simulation_.replay_onwards(state_, *this);
   if (!played) return std::nullopt;
   const ServerId touched = state_.world.touched();
@@ -32,6 +34,10 @@ std::optional<FactsStep> SimulatedReplay::advance() {
   // Looking through all futures is slow, and only a message or an action overwrites an entry.
   if (step_.is_action || (step_.delivered && !step_.delivered->type.empty())) add_overwritten_futures();
   add_outcomes();
+  note_delayed_message();
+  for (uint64_t position = known + 1; position <= history.length(); ++position)
+    step_.requests.push_back(history.at(position));
+  step_.is_client_timeout = state_.world.client_timeouts() != timeouts;
   return std::move(step_);
 }
 
@@ -58,13 +64,24 @@ void SimulatedReplay::event_begins(const EventInfo& info) {
   if (info.kind != EventKind::action && info.kind != EventKind::script) return;
   step_.action = info.action;
   step_.is_scripted = info.kind == EventKind::script;
+  if (info.action.kind != ActionKind::delay) return;
+  for (const World::Flight* flight : state_.world.flights()) due_us_[flight->info.id] = flight->info.due_us();
+}
+
+void SimulatedReplay::note_delayed_message() {
+  for (const auto& [id, due_us] : std::exchange(due_us_, {}))
+    if (const World::Flight* flight = state_.world.flight(id);
+        flight != nullptr && flight->info.due_us() != due_us)
+      memory_.late.push_back(id);
 }
 
 void SimulatedReplay::sent(const FlightInfo& flight, const Envelope& message) {
   const MessageLabel label = state_.world.protocol().label(message);
+  if (step_.action && step_.action->kind == ActionKind::duplicate) memory_.late.push_back(flight.id);
   if (label.family == MessageFamily::heartbeat) return;
-  step_.sent.push_back(memory_.in_flight.emplace_back(MessageFacts{
-      flight.id, flight.from, flight.to, flight.sent_us, type_of(label), label.traits.reply, label.epoch}));
+  step_.sent.push_back(memory_.in_flight.emplace_back(
+      MessageFacts{flight.id, flight.from, flight.to, flight.sent_us, type_of(label), label.traits.reply,
+                   label.epoch, state_.world.protocol().state_in(message) != nullptr}));
 }
 
 void SimulatedReplay::released(const FlightInfo& flight, const Envelope& message) {
@@ -76,9 +93,12 @@ MessageFacts SimulatedReplay::land(const FlightInfo& flight) {
   std::vector<MessageFacts>& all = memory_.in_flight;
   const auto found =
       std::find_if(all.begin(), all.end(), [&](const MessageFacts& one) { return one.id == flight.id; });
-  if (found == all.end()) return {flight.id, flight.from, flight.to, flight.sent_us};
-  const MessageFacts message = *found;
-  all.erase(found);
+  MessageFacts message{flight.id, flight.from, flight.to, flight.sent_us};
+  if (found != all.end()) {
+    message = *found;
+    all.erase(found);
+  }
+  message.is_late = std::erase(memory_.late, flight.id) != 0;
   return message;
 }
 
@@ -137,7 +157,8 @@ void SimulatedReplay::add_outcomes() {
                       : fate == Fate::unknown ? Kind::lost
                       : fate == Fate::decided ? Kind::resolved
                                               : Kind::read;
-    step_.futures.push_back({kind, told.server, told.news.index, request->name});
+    step_.futures.push_back(
+        {kind, told.server, told.news.index, request->name, told.news.reason, told.news.ended_by});
     if (kind != Kind::retried) requests.erase(request);
   }
   if (!step_.is_action) return;

@@ -1,6 +1,7 @@
 // Goes through a simulation on a copy, so the run itself records nothing for the analyses.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -32,6 +33,8 @@ class SimulatedReplay final : public RunReplay, private Recorder {
     size_t violations = 0;
     std::vector<MessageFacts> in_flight;
     std::vector<OpenRequest> requests;
+    std::vector<uint64_t>
+        late;  ///< The IDs of the messages in flight that an action has delayed or duplicated.
   };
 
   SimulatedReplay(const Simulation& simulation, RunState state, Memory memory);
@@ -47,6 +50,7 @@ class SimulatedReplay final : public RunReplay, private Recorder {
   MessageFacts land(const FlightInfo& flight);
   std::optional<ChosenEntry> newly_chosen();
   bool has_new_violation();
+  void note_delayed_message();
   void add_proposal();
   void add_outcomes();
   void add_overwritten_futures();
@@ -55,7 +59,8 @@ class SimulatedReplay final : public RunReplay, private Recorder {
   RunState state_;
   SimulatedFacts facts_{state_.world};
   Memory memory_;
-  FactsStep step_;  ///< Of the event that is being played.
+  FactsStep step_;                     ///< Of the event that is being played.
+  std::map<uint64_t, TimeUs> due_us_;  ///< During an action that delays a message: when each was due before.
 };
 
 }  // namespace paxoscope

@@ -19,6 +19,27 @@ bool is_following(const ClusterChange& change, const ServerFacts& server, const 
 
 }  // namespace
 
+CatchUpDetector::ReturnedLog CatchUpDetector::log_of(const ClusterFacts& facts, const ServerFacts& server) {
+  ReturnedLog log{std::max(server.facts.decided, server.disk.gone), {}, server.disk.gone};
+  for (LogIndex index = log.settled + 1; index <= server.disk.length; ++index)
+    log.rest.push_back(facts.identity(server.id, index));
+  return log;
+}
+
+LogIndex CatchUpDetector::count_missed(const ClusterChange& change, const ServerFacts& server,
+                                       const ReturnedLog& log) {
+  LogIndex missed = server.facts.decided - std::min(server.facts.decided, log.settled);
+  for (LogIndex offset = std::min<LogIndex>(missed, log.rest.size()); offset > 0; --offset) {
+    const LogIndex index = log.settled + offset;
+    const uint64_t held = log.rest[offset - 1];
+    const std::optional<ChosenEntry> chosen = change.replay.chosen_at(index);
+    const bool is_same =
+        held == change.facts().identity(server.id, index) || (chosen && held == chosen->identity);
+    if (held == 0 ? change.facts().may_lack_entries() : is_same) --missed;
+  }
+  return missed;
+}
+
 void CatchUpDetector::update_reach(const ClusterChange& change, const ServerFacts* leader) {
   const ClusterFacts& facts = change.facts();
   const ServerSet running = change.running_where([](const ServerFacts&) { return true; });
@@ -33,7 +54,7 @@ void CatchUpDetector::update_reach(const ClusterChange& change, const ServerFact
   if (back == 0) return;
   target_ = leader->facts.decided;
   for (const ServerId id : servers_in(back & ~server_bit(leader->id))) {
-    decided_[id] = change.running(id)->facts.decided;
+    logs_[id] = log_of(facts, *change.running(id));
     if (contains(stopped_, id) || !is_following(change, *change.running(id), leader_, target_))
       returning_ |= server_bit(id);
   }
@@ -48,7 +69,13 @@ void CatchUpDetector::conclude(const ClusterChange& change, const Epoch& leader,
   // The leader change tells of the servers that the new leader reaches.
   if (is_new_leader || server == nullptr) returning_ = 0;
   for (const ServerId id : servers_in(returning_ & change.step.touched)) {
-    if (!is_following(change, *change.running(id), leader, target_)) continue;
+    const ServerFacts& returner = *change.running(id);
+    ReturnedLog& log = logs_[id];
+    if (const std::optional<MessageFacts>& message = change.step.delivered;
+        std::exchange(log.compacted, returner.disk.gone) < returner.disk.gone && message &&
+        message->has_snapshot)
+      log.snapshot = message;
+    if (!is_following(change, returner, leader, target_)) continue;
     returning_ &= ~server_bit(id);
     returned_ = (returned_ | server_bit(id)) & change.running_where([&](const ServerFacts& one) {
       return is_following(change, one, leader, target_);
@@ -58,8 +85,10 @@ void CatchUpDetector::conclude(const ClusterChange& change, const Epoch& leader,
                      .other = leader.owner,
                      .servers = returned_,
                      .epoch = leader,
-                     .index = target_,
-                     .count = target_ - std::min(target_, decided_[id])});
+                     .index = returner.facts.decided,
+                     .count = count_missed(change, returner, log),
+                     .message = log.snapshot});
+    logs_.erase(id);
   }
 }
 

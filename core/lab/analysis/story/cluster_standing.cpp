@@ -93,4 +93,10 @@ ClusterStanding::ClusterStanding(const ClusterFacts& facts)
                                           network.running() & ~joining) != 0;
 }
 
+void ClusterStanding::note_decision(const EntryName& entry, LogIndex index) {
+  for (WaitingEntry& one : waiting)
+    if (one.name.request == entry.request && (one.decided_at == 0 || one.index == index))
+      one.decided_at = index;
+}
+
 }  // namespace paxoscope

@@ -16,11 +16,16 @@ struct WaitingEntry {
   ServerId proposer = 0;      ///< The server that still waits for its outcome, if there is one.
   bool is_decided = false;    ///< Some server has decided it, but its proposer does not know.
   bool is_displaced = false;  ///< Some server has decided another entry at its index.
+  LogIndex decided_at =
+      0;  ///< Where this request has been decided at some time, which every server may have forgotten.
 };
 
 struct ClusterStanding {
   /// `facts` must be a simulation's.
   explicit ClusterStanding(const ClusterFacts& facts);
+
+  /// Takes account of a decision in the run's past, which the servers' state may no longer show.
+  void note_decision(const EntryName& entry, LogIndex index);
 
   Connectivity network;
   ServerId leader = 0;    ///< The leader that can decide entries, if there is one.

@@ -47,12 +47,19 @@ void ElectionDetector::observe(const ServerChange& change, Milestones& found) {
   // election.
   if (facts.promised.configuration == before.promised.configuration) {
     observe_campaign(change, found);
+    const std::optional<MessageFacts>& news = change.cluster.step.delivered;
+    const ServerId teller = news && news->from != id ? news->from : 0;
     if (change.before.is_running && before.leads && !facts.leads &&
         !has_ended(change.cluster, id, before.leads))
-      add({.stage = Stage::stepped_down, .server = id, .epoch = before.leads}, found);
+      add({.stage = Stage::stepped_down,
+           .server = id,
+           .other = teller,
+           .epoch = before.leads,
+           .has_led = true},
+          found);
     else if (supported_.owner == id && supported_ != leader_ && before.promised == supported_ &&
              supersedes(facts.promised, supported_))
-      add({.stage = Stage::stepped_down, .server = id, .epoch = supported_}, found);
+      add({.stage = Stage::stepped_down, .server = id, .other = teller, .epoch = supported_}, found);
   }
   if (!facts.leads || (leader_ && !supersedes(facts.leads, leader_)))
     return observe_new_leader(change, found);
@@ -60,7 +67,8 @@ void ElectionDetector::observe(const ServerChange& change, Milestones& found) {
   leader_ = facts.leads;
   for (const ServerFacts& other : change.cluster.servers)
     decided_before_ = std::max(decided_before_, other.id == id ? before.decided : other.facts.decided);
-  has_decided_ = false;
+  // A server that leads when it is first seen has not taken over in this run.
+  has_decided_ = !change.before.is_running;
   has_inherited_ = facts.length > decided_before_;
   add({.stage = Stage::leader_established, .server = id, .epoch = leader_, .configuration = facts.runs},
       found);

@@ -112,12 +112,16 @@ void EntryDetector::observe_futures(const ClusterChange& change, Milestones& fou
       proposals_[future.entry.identity] = {future.server, leader_};
     if (future.kind >= Kind::resolved && future.kind != Kind::retried)
       proposals_.erase(future.entry.identity);
+    // A simulation's reads are told with their results, by the RequestDetector.
+    if (future.kind == Kind::read && change.facts().world() != nullptr) continue;
     if (is_followed || future.kind == Kind::cancelled || future.kind == Kind::retried)
       found.push_back({.stage = kStages[static_cast<size_t>(future.kind)],
                        .server = future.server,
+                       .epoch = future.ended_by,
                        .index = future.index,
                        .entry = future.entry,
-                       .is_routine = !is_followed});
+                       .is_routine = !is_followed,
+                       .cause = future.cause});
   }
 }
 

@@ -33,12 +33,15 @@ void MembershipDetector::observe(const ServerChange& change, Milestones& found) 
   // A new leader may lack an uncommitted configuration, and later append another under the same ID.
   if (server.facts.leads && !before.facts.leads && !known.empty() && known.back().id < newest_.id &&
       !newest_.committed) {
-    newest_ = known.back();
+    retracted_ = std::exchange(newest_, known.back()).id;
     awaits_commit_ = false;
   }
   for (const Configuration& next : known) {
     if (next.id == newest_.id) newest_.committed |= next.committed;
     if (next.id <= newest_.id) continue;
+    // What is left of a retracted configuration is no news, unless a leader takes it up again.
+    const bool is_taken_up = server.facts.leads && (!before.facts.leads || next.begins > before.disk.length);
+    if (next.id <= retracted_ && !next.committed && !is_taken_up) break;
     const Configuration previous = std::exchange(newest_, next);
     if (previous.id == 0 || next.outgoing != 0) continue;
     const ServerSet new_learners = next.learners & ~previous.learners;

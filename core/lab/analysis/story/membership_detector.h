@@ -23,6 +23,7 @@ class MembershipDetector {
   Configuration newest_ = {};  ///< The newest one in any log. Its ID is 0 before the first call.
   LogIndex change_index_ = 0;  ///< Where the latest change was appended, until that index is chosen.
   uint64_t change_identity_ = 0;
+  ConfigurationId retracted_ = 0;  ///< The newest one that a later leader has lacked.
   bool awaits_commit_ = false;
   ServerSet joined_ = 0;                                  ///< These have fetched the log for `newest_`.
   std::map<ServerId, std::vector<CatchUpPiece>> pieces_;  ///< As each joining server last had them.

@@ -116,6 +116,11 @@ bool MilestoneFinder::advance(Milestones& found) {
   catch_ups_.conclude(change, elections_.leader(), found);
   entries_.conclude(change, elections_.leader(), found);
   membership_.conclude(change, found);
+  const bool has_ended_wait = requests_.conclude(change, found);
+  if (const std::optional<MessageFacts>& message = step->delivered;
+      message && message->is_late && !step->is_action)
+    found.push_back(
+        {.stage = Stage::late_arrival, .server = message->to, .other = message->from, .message = message});
 
   for (Milestone& milestone : std::span(found).subspan(first)) {
     // A server notices a missed round only as that ends, so the evidence is in the state before.
@@ -126,7 +131,7 @@ bool MilestoneFinder::advance(Milestones& found) {
     if (milestone.election == 0) milestone.election = election;
     if (!milestone.is_routine || milestone.stage == Stage::client_served) milestone_us_ = moment.time_us;
   }
-  if (has_changed || milestone_us_ == moment.time_us) {
+  if (has_changed || has_ended_wait || milestone_us_ == moment.time_us) {
     settled_.reset();
     change_us_ = moment.time_us;
   } else if (!settled_ && (replay().in_flight().empty() || moment.time_us - change_us_ > period_us_)) {

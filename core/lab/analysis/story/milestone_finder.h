@@ -10,6 +10,7 @@
 #include "analysis/story/election_detector.h"
 #include "analysis/story/entry_detector.h"
 #include "analysis/story/membership_detector.h"
+#include "analysis/story/request_detector.h"
 #include "base/copied.h"
 
 namespace paxoscope {
@@ -55,6 +56,7 @@ class MilestoneFinder {
   CatchUpDetector catch_ups_;
   EntryDetector entries_;
   MembershipDetector membership_;
+  RequestDetector requests_;
   TimeUs period_us_ = 100'000;  ///< A recording does not say, so it keeps this usual timeout.
   TimeUs calm_us_ = 0;
   bool has_clients_ = false;

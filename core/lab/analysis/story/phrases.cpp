@@ -64,8 +64,7 @@ std::string Phrases::why_unreached(const World& world, ServerId from, ServerSet&
   if (cut != 0)
     append_sentences(text, concat(name(from), count_of(cut) == 1 ? "'s link to " : "'s links to ", list(cut),
                                   count_of(cut) == 1 ? " is cut." : " are cut."));
-  if (mute != 0)
-    append_sentences(text, concat("Messages from ", list(mute), " do not reach ", name(from), "."));
+  if (mute != 0) append_sentences(text, concat(name(from), " cannot hear ", list(mute), "."));
   if (full != 0) append_sentences(text, subject(full, "has a full disk.", "have full disks."));
   return text;
 }

@@ -18,7 +18,8 @@ ServerSet connected_servers(const Connectivity& network) {
 
 bool has_active_client(const World& world) {
   return std::any_of(world.clients().begin(), world.clients().end(), [](const World::Client& client) {
-    return !client.gone && (client.config.operations == 0 || client.number < client.config.operations);
+    return !client.gone &&
+           (client.waiting() || client.config.operations == 0 || client.number < client.config.operations);
   });
 }
 
@@ -49,21 +50,45 @@ class StandingWriter {
                     phrases_.subject(running, "is", "are"), " running, and ", size, ".");
     if (connected_servers(network_) != 0) return "";
     uint32_t largest = 0;
-    for (const ServerId id : servers_in(running))
+    const char* verb = "reaches";
+    for (const ServerId id : servers_in(running)) {
       largest = std::max(largest, count_of(network_.peers_of(id) & standing_.members));
-    return concat(largest == 1 ? "No member reaches another"
-                               : concat("No server reaches more than ", largest, " members, counting itself"),
+      if (network_.heard_by(id) != network_.peers_of(id)) verb = "has a two-way link to";
+    }
+    return concat(largest == 1
+                      ? concat("No member ", verb, " another")
+                      : concat("No server ", verb, " more than ", largest, " members, counting itself"),
                   ", and ", size, ".");
   }
 
   [[nodiscard]] std::string leader_reach(ServerId leader) const {
-    const ServerSet peers = network_.peers_of(leader) & ~server_bit(leader) & standing_.members;
-    return concat("The ", phrases_.words.leader, ", ", phrases_.name(leader), ", ",
-                  leader == standing_.leader ? "still reaches " : "now reaches ",
-                  peers == 0                   ? "no other member"
-                  : leader == standing_.leader ? phrases_.list(peers)
-                                               : "only " + phrases_.list(peers),
-                  ", and ", phrases_.quorum_size(facts_, leader, QuorumUse::accepting), ".");
+    const ServerSet others = network_.running() & standing_.members & ~server_bit(leader),
+                    peers = network_.peers_of(leader) & others;
+    ServerSet listeners = 0;
+    for (const ServerId id : servers_in(others & ~peers))
+      if (contains(network_.heard_by(id), leader)) listeners |= server_bit(id);
+    const bool has_quorum = leader == standing_.leader || network_.reaches_quorum(leader);
+    std::string text =
+        concat("The ", phrases_.words.leader, ", ", phrases_.name(leader), ", ",
+               has_quorum ? "still " : "now ", listeners != 0 ? "exchanges messages with " : "reaches ",
+               peers == 0   ? "no other member"
+               : has_quorum ? phrases_.list(peers)
+                            : "only " + phrases_.list(peers),
+               ", and ", phrases_.quorum_size(facts_, leader, QuorumUse::accepting), ".");
+    if (listeners != 0)
+      append_sentences(
+          text, concat("Its messages still reach ", phrases_.list(listeners), ", but the replies are lost."));
+    if (!has_quorum || leader == standing_.leader) return text;
+    if (const ServerSet full = standing_.full & network_.peers_of(leader))
+      append_sentences(text, "But " + phrases_.subject(full, "has a full disk.", "have full disks."));
+    ServerSet ahead = 0;
+    for (const ServerId id : servers_in(peers))
+      if (supersedes(facts_.server(id).facts.promised, facts_.server(leader).facts.leads))
+        ahead |= server_bit(id);
+    if (ahead != 0)
+      append_sentences(text, concat("But ", phrases_.subject(ahead, "has ", "have "), phrases_.words.joined,
+                                    " a higher ", phrases_.words.epoch, "."));
+    return text;
   }
 
   [[nodiscard]] std::string at_rest(const Milestone& rest, const std::string& stall_rule) const {
@@ -83,10 +108,13 @@ class StandingWriter {
                         : ", and " + phrases_.subject(standing_.followers, "follows it", "follow it"),
                     ".");
     } else if (!lacks_quorum) {
-      text = concat("No ", role, " can ", phrases_.words.decide, " anything, although ",
-                    phrases_.subject(connected_servers(network_), "reaches", "reach"), " a ",
+      text = concat("No ", role, " can ", phrases_.words.decide, " anything, although the links would let ",
+                    phrases_.list(connected_servers(network_)), " reach a ",
                     Phrases::quorum_word(facts_, first_of(connected_servers(network_)), QuorumUse::accepting),
                     ".");
+      if (const ServerSet outdated = network_.outdated() & standing_.members & ~standing_.joining)
+        append_sentences(text,
+                         phrases_.subject(outdated, "has", "have") + " missed the latest reconfiguration.");
     }
     if (rest.rest != Rest::leaders_repeat && standing_.old_leaders != 0)
       append_sentences(text, old_leaders());
@@ -122,11 +150,15 @@ class StandingWriter {
     return text;
   }
 
+  [[nodiscard]] bool has_only_earlier_entries(ServerId leader) const {
+    const ServerFacts server = facts_.server(leader);
+    return server.disk.last && server.disk.last.number < server.facts.leads.number;
+  }
+
   /// A leader that has committed nothing yet may not know how far an earlier one has come.
   [[nodiscard]] std::string unknown_decisions() const {
     const ServerFacts leader = facts_.server(standing_.leader);
-    if (standing_.leader == 0 || !leader.disk.last || leader.disk.last.number >= leader.facts.leads.number)
-      return "";
+    if (standing_.leader == 0 || !has_only_earlier_entries(standing_.leader)) return "";
     for (const ServerId id : servers_in(network_.running()))
       if (const LogIndex decided = facts_.server(id).facts.decided; decided > leader.facts.decided)
         return concat(phrases_.name(leader.id), " will learn that index ", decided, " is ",
@@ -156,6 +188,16 @@ class StandingWriter {
     const std::string proposer = phrases_.name(entry.proposer), holders = phrases_.list(entry.holders);
     if (entry.is_decided) return concat(" is ", words.final, ", but ", proposer, " has not learned that.");
     if (entry.holders == 0) return concat(" waits at ", proposer, ", and is in no log.");
+    if (entry.decided_at != 0 && entry.decided_at != entry.index)
+      return concat(" is ", words.final, " at index ", entry.decided_at, ", and an old copy remains on ",
+                    holders, " at index ", entry.index, ".");
+    if (entry.decided_at != 0 && !entry.is_displaced)
+      return concat(" was ", words.final, " earlier, and is on ", holders,
+                    ", but a restart has made the servers forget that.",
+                    leader != 0 && has_only_earlier_entries(leader)
+                        ? concat(" ", phrases_.name(leader), " will learn it again with an entry of its own ",
+                                 words.epoch, ".")
+                        : "");
     if (entry.is_displaced)
       return concat(" remains only on ", holders, ": another entry is ", words.final, " at index ",
                     entry.index, ".");
@@ -163,9 +205,11 @@ class StandingWriter {
                                                            : " waits in the logs of " + holders;
     if (leader == 0) return waits + ".";
     if (!contains(entry.holders, leader))
-      return concat(waits, ", but ", phrases_.name(leader), "'s log lacks it.");
-    const ServerFacts server = facts_.server(leader);
-    if (server.disk.last && server.disk.last.number < server.facts.leads.number)
+      return concat(waits, ", but ", phrases_.name(leader), "'s log lacks it.",
+                    (entry.holders & standing_.followers) != 0
+                        ? " A follower keeps such an entry until the leader sends one that conflicts with it."
+                        : "");
+    if (has_only_earlier_entries(leader))
       return concat(" is on ", holders, ", but is from an earlier ", words.epoch, ", so ",
                     phrases_.name(leader), " may ", words.decide, " it only together with a new entry.");
     return concat(" is on ", holders, ", but is not ", words.final, " yet.");
@@ -179,7 +223,7 @@ class StandingWriter {
     for (size_t i = 0; i < std::min(waiting.size(), kMaxNamed); ++i) {
       if (i < kMaxExplained)
         append_sentences(text, phrases_.entry(waiting[i].name, true) + why_waiting(waiting[i]));
-      else
+      else if (waiting[i].decided_at == 0)
         others.push_back(phrases_.entry(waiting[i].name));
     }
     if (waiting.size() > kMaxNamed) others.push_back(concat(waiting.size() - kMaxNamed, " more"));
@@ -196,8 +240,13 @@ class StandingWriter {
       if (const ServerSet wanted = facts_.server(id).aims.wants; wanted != 0 && !has_entry && text.empty())
         text =
             concat("The membership change to ", phrases_.list(wanted), " waits at ", phrases_.name(id), ".");
-    if (standing_.joining != 0)
+    if (standing_.joining != 0 && world_.traits().keeps_disks)
       append_sentences(text, phrases_.list(standing_.joining) + " cannot vote yet.");
+    else if (standing_.joining != 0)
+      append_sentences(
+          text,
+          concat(phrases_.subject(standing_.joining, "has lost its", "have lost their"),
+                 " state, and can recover it only from a majority of replicas that still have theirs."));
     if (standing_.removed != 0)
       append_sentences(
           text, phrases_.subject(standing_.removed, "is no longer a member.", "are no longer members."));
@@ -206,6 +255,10 @@ class StandingWriter {
 
   [[nodiscard]] std::string clients() const {
     if (!has_active_client(world_)) return "";
+    for (const World::Client& client : world_.clients())
+      if (client.waiting() && client.open.front().command.attempt > 0 && standing_.leader != 0)
+        return concat("Client k", client.open.front().command.client, " has resent ",
+                      client.open.front().command.label(), ", and still waits for an answer.");
     return standing_.leader != 0 ? "The clients keep sending commands." : "The clients get no answers.";
   }
 

@@ -72,6 +72,39 @@ bool covers(const Milestone& later, const Milestone& earlier) {
   }
 }
 
+/// Returns whether `later` follows from `earlier`, which therefore cannot be told after it.
+bool follows_from(const Milestone& later, const Milestone& earlier) {
+  const bool is_beginning = earlier.stage == Stage::ballots_raised || is_candidacy(earlier.stage);
+  if (!is_beginning || !is_part_of_election(later.stage) || later.stage <= earlier.stage ||
+      later.stage == Stage::rival_campaigns)
+    return false;
+  return contains(earlier.servers, later.epoch.owner);
+}
+
+/// A campaign fails when no message is left that could help it, but a resent one may still make it win. If no
+/// action comes between, that is one election, which has not failed.
+void join_resumed_campaigns(Milestones& milestones) {
+  for (auto failed = milestones.begin(); failed != milestones.end();) {
+    if (failed->stage != Stage::campaign_failed || failed->is_poll) {
+      ++failed;
+      continue;
+    }
+    const auto next = std::find_if(failed + 1, milestones.end(), [&](const Milestone& one) {
+      return begins_episode(one) || (is_candidacy(one.stage) && one.server == failed->other) ||
+             one.stage == Stage::leader_established;
+    });
+    if (next == milestones.end() || next->stage != Stage::leader_established ||
+        next->epoch != failed->epoch) {
+      ++failed;
+      continue;
+    }
+    const uint32_t election = failed->election;
+    for (Milestone& milestone : milestones)
+      if (milestone.election == election) milestone.election = next->election;
+    failed = milestones.erase(failed);
+  }
+}
+
 class StoryEditor {
  public:
   StoryEditor(Milestones milestones, const StoryEnd& end)
@@ -97,6 +130,7 @@ class StoryEditor {
       shorten_script(episode);
       first = next;
     }
+    shorten_comebacks();
     const std::optional<Milestone> rest = find_rest();
     std::vector<StoryStep> steps;
     for (Milestone& milestone : milestones_) {
@@ -223,7 +257,7 @@ class StoryEditor {
       const bool is_remarked = earlier->event == remarked_event;
       for (auto later = earlier + 1;
            later != episode.end() && later->time_us - earlier->time_us < end_.period_us; ++later) {
-        if (later->stage == Stage::action) break;
+        if (later->stage == Stage::action || (is_told(*later) && follows_from(*later, *earlier))) break;
         if (!is_told(*later) || !covers(*later, *earlier)) continue;
         drop(is_remarked ? *later : *earlier);
         if (!is_remarked) break;
@@ -276,6 +310,26 @@ class StoryEditor {
           std::find(brief.rbegin(), brief.rend(), milestone.entry.identity) != brief.rend())
         drop(milestone);
     }
+  }
+
+  /// Once several leader changes have been told, tells only the campaign and the win of a server that has led
+  /// before.
+  void shorten_comebacks() {
+    constexpr uint32_t kFullyTold = 3;
+    std::vector<uint32_t> comebacks;
+    ServerSet leaders = 0;
+    uint32_t count = 0;
+    for (const Milestone& milestone : milestones_) {
+      if (milestone.stage != Stage::leader_established || !is_told(milestone)) continue;
+      if (++count > kFullyTold && contains(leaders, milestone.server))
+        comebacks.push_back(milestone.election);
+      leaders |= server_bit(milestone.server);
+    }
+    for (const Milestone& milestone : milestones_)
+      if (is_one_of(milestone.stage, {Stage::majority_joined, Stage::leader_announced,
+                                      Stage::followers_synchronized, Stage::first_decision}) &&
+          std::find(comebacks.begin(), comebacks.end(), milestone.election) != comebacks.end())
+        drop(milestone);
   }
 
   /// Returns the last step, unless the end is open. It takes the place of a series that nothing else follows.
@@ -345,6 +399,7 @@ std::vector<StoryStep> edit_story(const SubjectCatalogue& catalogue, Milestones 
   for (auto next = milestones.begin(); next != milestones.end(); ++next)
     for (auto at = next; at != milestones.begin() && (at - 1)->event > at->event; --at)
       std::iter_swap(at - 1, at);
+  join_resumed_campaigns(milestones);
   return StoryEditor(std::move(milestones), end).edit(catalogue);
 }
 

@@ -19,7 +19,7 @@ struct StageInfo {
   uint8_t also_in = 0;  ///< Further subjects, besides those in which the protocol lists it.
 };
 
-/// In the order in which the stages lead a step. step_text.cpp writes the reasons that are missing here.
+/// In the order in which the stages lead a step. step_reasons.cpp writes the reasons that are missing here.
 std::span<const StageInfo> stage_table() {
   using enum Stage;
   constexpr StepKind kProgress = StepKind::progress, kObstacle = StepKind::obstacle,
@@ -68,17 +68,19 @@ std::span<const StageInfo> stage_table() {
       {{chosen}, kProgress, kLogs},
       {{appended}, kProgress, kLogs, true},
       {{read_answered, "{s} answers {e}", "{s} answers the read {e}."}, kEnding, kLogs, true},
+      {{client_timed_out, "Client {k} times out", "Client {k} times out."}, kObstacle, kLogs, true},
+      {{client_answered, "Client {k} stops waiting", "Client {k} stops waiting."}, kEnding, kLogs, true},
       {{future_resolved}, kEnding, kFutures, true},
       {{rival_campaigns}, kProgress, kElection, true},
       {{campaign}, kProgress, kElection, true},
       {{polled}, kProgress, kElection, true},
-      {{stepped_down, "{s} steps down", "{s} steps down.", "{reasons}"},
+      {{stepped_down, "{s} {yields}", "{s} {yields}.", "{event} {why}"},
        kEnding,
        kLeaderChange,
        true,
        subject_bit(kElection)},
       {{majority_joined}, kProgress, kLeaderChange},
-      {{support_refused}, kObstacle, kLeaderChange},
+      {{support_refused}, kObstacle, kLeaderChange, true},
       {{elections_repeat, "More {election}s fail", "Another {election} fails.",
         "{set} {keeps|keep} trying. The story leaves out the {election}s that fail in the same way."},
        kObstacle,
@@ -103,7 +105,8 @@ std::span<const StageInfo> stage_table() {
        kElection,
        true},
       {{ballots_raised}, kProgress, kElection, true},
-      {{quorum_lost, "{set} {loses its|lose their} quorum", "{set} {is|are} not quorum-connected."},
+      {{quorum_lost, "{set} {hears|hear} no quorum",
+        "In {its|their} last heartbeat round, {set} heard too few servers."},
        kObstacle,
        kElection,
        true},
@@ -140,6 +143,10 @@ std::span<const StageInfo> stage_table() {
         "It existed only in the memory of {s}, which no longer leads."},
        kEnding,
        kMembers,
+       true},
+      {{late_arrival, "A late {m} arrives", "{o}'s late {m} reaches {s}.", "{event} {why}"},
+       kProgress,
+       Subject::count,
        true},
       {{remark, "", "{event}"}, StepKind::action},
       {{rest, "At rest", "{event}"}, StepKind::rest},

@@ -94,7 +94,7 @@ PictureLine ballot_order(const Observation& seen, ServerId first_leader) {
   std::sort(ballots.begin(), ballots.end());
   if (std::none_of(seen.servers.begin(), seen.servers.end(),
                    [](const ServerView& one) { return one.election && one.election->quorum_connected; }))
-    return {{"No server is quorum-connected, so none can be elected."}};
+    return {{"No server heard a quorum in its last round, so none can be elected yet."}};
   if (ballots.empty()) return {{"No quorum-connected server has raised its ballot above 0."}};
   PictureLine line;
   if (std::none_of(seen.servers.begin(), seen.servers.end(), [&](const ServerView& one) {

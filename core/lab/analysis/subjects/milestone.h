@@ -30,14 +30,21 @@ struct Milestone {
   LogIndex index = 0;                 ///< {i}
   EntryName entry = {};               ///< {e}
   ConfigurationId configuration = 0;  ///< {c}
-  uint64_t count = 0;                 ///< {n}: a low-water mark, or how many entries {s} has lost or missed.
-  ServerSet opponents = 0;            ///< With Stage::campaign_failed: the servers that have refused.
-  bool is_poll = false;               ///< That campaign was only a poll.
-  bool is_replaced = false;           ///< {s} has another entry in place of the lost one.
+  uint64_t count = 0;  ///< {n}: a low-water mark, how many entries {s} has lost or missed, or how many were
+                       ///< decided when a request was first sent.
+  ServerSet opponents = 0;     ///< With Stage::campaign_failed: the servers that have refused.
+  bool is_poll = false;        ///< That campaign was only a poll.
+  bool is_replaced = false;    ///< {s} has another entry in place of the lost one.
   bool has_successor = false;  ///< The entry changes the members, and so does the one that has its index now.
+  bool has_led = false;        ///< With Stage::stepped_down: {s} had taken over with {b}.
+  bool is_repeated = false;    ///< {s} has answered a retry at once, from the client's session.
   bool is_routine = false;     ///< It is about a background client's entry.
   bool is_scripted = false;    ///< The action is not the user's.
-  std::optional<Action> action = {};          ///< A recording's actions have none.
+  std::optional<Action> action = {};         ///< A recording's actions have none.
+  std::optional<HistoryEvent> request = {};  ///< What a client has sent or been told. A recording has none.
+  std::optional<MessageFacts> message =
+      {};                  ///< {m}. With Stage::caught_up: the snapshot that {s} has installed.
+  const char* cause = "";  ///< Why {s} has cancelled {e}, as News::reason. "{0}" stands for {b}.
   std::vector<LogMigration> migrations = {};  ///< With Stage::joined: where the servers {set} got the log.
   std::vector<ServerSet> alike = {};          ///< All servers, in groups that have the same role and log.
   Rest rest = Rest::settled;

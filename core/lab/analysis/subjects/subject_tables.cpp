@@ -56,6 +56,18 @@ ServerSet holders_of(const ClusterFacts& facts, ServerId teller, LogIndex index)
   return holders;
 }
 
+/// Returns whether the leader of a later term lacks this configuration, which server `id` has.
+bool is_left_out(const ClusterFacts& facts, ServerId id, const Configuration& configuration) {
+  const Epoch last = facts.server(id).disk.last;
+  if (configuration.committed || !last) return false;
+  for (const ServerId other : servers_in(facts.servers()))
+    if (const ServerFacts leader = facts.server(other);
+        leader.facts.leads.number > last.number && !facts.server(id).facts.leads &&
+        facts.newest_configuration(other).id < configuration.id)
+      return true;
+  return false;
+}
+
 void add_migrations(const SubjectMoment& moment, SubjectPicture& picture) {
   const Observation& seen = moment.seen;
   if (moment.is_reached()) picture.migrations = moment.milestone->migrations;
@@ -172,8 +184,12 @@ void add_comparison(const SubjectMoment& moment, std::span<const ComparedLog> co
     });
     const bool was_down = std::exchange(row.is_dimmed, log == compared.end());
     row.is_highlighted = log == compared.begin();
+    const bool has_voted = moment.facts.server(row.server).disk.promised == moment.milestone->epoch;
     if (row.is_dimmed)
-      row.cells.back() = {{was_down ? "Down" : is_by_votes ? "No vote" : "Not heard"}};
+      row.cells.back() = {{was_down       ? "Down"
+                           : !is_by_votes ? "Not heard"
+                           : has_voted    ? "Vote not received"
+                                          : "No vote"}};
     else if (row.is_highlighted)
       row.cells.back() = {
           {adopts && row.server != moment.milestone->server ? "Adopted" : "Leader", SpanTone::strong}};
@@ -284,7 +300,7 @@ void add_configurations(const SubjectMoment& moment, SubjectPicture& picture) {
   std::tuple<ConfigurationId, bool, bool> furthest;
   for (const ServerId id : servers_in(facts.servers())) {
     std::vector<Configuration> own = facts.configurations(id);
-    if (own.empty()) continue;
+    if (own.empty() || is_left_out(facts, id, own.back())) continue;
     const std::tuple progress{own.back().id, own.back().committed, facts.server(id).disk.next != 0};
     if (progress <= furthest) continue;
     furthest = progress;

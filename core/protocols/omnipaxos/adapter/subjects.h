@@ -8,9 +8,9 @@ namespace paxoscope::omnipaxos {
 inline constexpr StageText kElected = {
     Stage::campaign, "{o} is elected", "{o} elects itself with ballot {b}, and sends Prepare.",
     "{why} Nobody votes: each quorum-connected server picks the highest ballot that it knows."};
-inline constexpr StageText kRivals = {Stage::rival_campaigns, "{set} send Prepare",
-                                      "{set} each elect themselves, and send Prepare.",
-                                      "{cause} The highest of their ballots will outbid the others."};
+inline constexpr StageText kRivals = {
+    Stage::rival_campaigns, "{set} send Prepare", "{set} each elect themselves, and send Prepare.",
+    "{cause} A server that has promised one of these ballots refuses the lower ones."};
 inline constexpr StageText kRejected = {Stage::support_refused, "{o} gets no promise",
                                         "{set} {does|do} not promise {o}'s ballot, {b}.", "{event} {why}"};
 inline constexpr StageText kPromised = {
@@ -40,7 +40,7 @@ inline constexpr StageText kLeaderChangeStages[] = {
     {Stage::followers_synchronized, "Followers synchronize", "{set} {has|have} accepted {s}'s log in {b}.",
      "AcceptSync replaces whatever differs from the leader's log. With a quorum, that whole log is chosen."},
     {Stage::first_decision, "First decision", "{s} decides {e} at index {i}.",
-     "A quorum has accepted it in ballot {b}, so the leader change is complete."},
+     "A quorum has accepted it in ballot {b}. It is the first new decision in that ballot."},
 };
 
 inline constexpr StageText kLogStages[] = {

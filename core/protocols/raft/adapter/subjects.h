@@ -13,7 +13,7 @@ inline constexpr StageText kPolls = {
     "{cause} A server increments its term only if a majority would vote for it."};
 inline constexpr StageText kRivals = {
     Stage::rival_campaigns, "{set} are candidates", "{set} are candidates at the same time.",
-    "{event} Each has voted for itself, so they compete for the other votes."};
+    "{event} Each has voted for itself, and no server votes twice in a term."};
 inline constexpr StageText kRefuses = {Stage::support_refused, "{set} {refuses|refuse} {o}",
                                        "{set} {refuses|refuse} to vote for {o}.", "{event} {why}"};
 inline constexpr StageText kFails = {Stage::campaign_failed, "{s} gets too few votes",
@@ -66,7 +66,7 @@ inline constexpr StageText kLogStages[] = {
 
 inline constexpr StageText kReconfigurationStages[] = {
     {Stage::learners_added, "Learners catch up", "{set} {becomes a learner|become learners}.",
-     "A learner receives the log but has no vote, so it cannot hold up commits while it catches up."},
+     "{s} sends {it|them} its log. A learner has no vote, so it cannot hold up commits while it catches up."},
     {Stage::change_appended, "Joint configuration", "{s} appends a joint configuration that leads to {set}.",
      "From now on, it needs a majority of the old voters and a majority of the new ones."},
     {Stage::change_chosen, "Both majorities have it", "{set} {has|have} the joint configuration.",
@@ -74,7 +74,7 @@ inline constexpr StageText kReconfigurationStages[] = {
     {Stage::configuration_begun, "New configuration", "{s} appends the new configuration, {set}.",
      "A configuration is in effect as soon as it is in the log, so only these voters count now."},
     {Stage::configuration_committed, "Committed", "{s} commits the new configuration.",
-     "The membership change is complete, and a removed server can be shut down."},
+     "The membership change is complete."},
 };
 
 inline constexpr SubjectInfo kSubjectList[] = {
