@@ -88,7 +88,8 @@ class ScenarioFiles(unittest.TestCase):
     def test_a_link_keeps_its_run(self):
         result = paxoscope("run", "--link", STORED_LINK)
         self.assertEqual(result.returncode, 0, result.stderr)
-        self.assertIn("state 6903268890aa6d01", result.stdout)
+        self.assertIn("67 events in 0.293 s", result.stdout)
+        self.assertIn("decided:  A 4  B 4  C 4", result.stdout)
         self.assertIn("warning: the hyphen after A", result.stderr)
 
 
