@@ -30,6 +30,10 @@ endif()
 # protocols. The tables of protocols are in no unit, because a program may bring its own. A file that is not selected here, such as
 # one of a new protocol, is compiled alone. Natively the foundations, the protocols and the simulator share no unit, so that each sees only its own roots.
 set(small_protocols protocols/pbft protocols/two_phase_commit protocols/paxos)
+set(subjects ${sources})  # They are joined apart, so that rewording a story recompiles no protocol.
+list(FILTER subjects INCLUDE REGEX "/core/protocols/.*/subjects\\.cpp$")
+list(TRANSFORM subjects REPLACE ".*/core/protocols/" protocols/)
+paxoscope_join(sources core_subjects ${subjects})
 if(PAXOSCOPE_PUBLISHING)
   paxoscope_join_core_for_download(sources)
 elseif(EMSCRIPTEN)

@@ -14,6 +14,8 @@
 
 namespace paxoscope {
 
+struct SubjectCatalogue;  // replica/subjects.h
+
 enum class SwitchKind : uint8_t {
   safety,    ///< off: the swarm or a known run finds a violation
   liveness,  ///< off: a known graph or script stalls or flaps

@@ -9,7 +9,6 @@
 #include "multipaxos/preload.h"
 #include "multipaxos/slot_changes.h"
 #include "multipaxos/stall_rules.h"
-#include "multipaxos/subjects.h"
 #include "replica/further_invariants.h"
 #include "replica/coded.h"
 #include "replica/command.h"

@@ -16,6 +16,7 @@ enum class Switch : uint8_t { M1_dropped, M2_gaps, M4_ballot, M7_read, M5_backof
 
 /// Position = Rule.
 std::span<const RuleInfo> rules();
+extern const SubjectCatalogue kSubjects;  ///< For ProtocolInfo::subjects.
 /// Position = Switch.
 std::span<const SwitchInfo> switches();
 /// Returns the text for ProtocolInfo::pseudo_code.

@@ -10,7 +10,6 @@
 #include "replica/key_value.h"
 #include "vr/preload.h"
 #include "vr/stall_rules.h"
-#include "vr/subjects.h"
 #include "vr/vr.h"
 
 namespace paxoscope {

@@ -8,7 +8,6 @@
 
 #include "kinds/kinds.h"
 #include "omnipaxos/adapter/stall_rules.h"
-#include "omnipaxos/adapter/subjects.h"
 #include "omnipaxos/log/preload.h"
 #include "omnipaxos/adapter/relayed_fetch.h"
 #include "omnipaxos/reconfiguration/service.h"

@@ -54,6 +54,7 @@ enum class Optimization : uint8_t {
 
 /// Position = Rule.
 std::span<const RuleInfo> rules();
+extern const SubjectCatalogue kSubjects;  ///< For ProtocolInfo::subjects.
 /// Position = Switch.
 std::span<const SwitchInfo> switches();
 /// Returns the text for ProtocolInfo::pseudo_code.

@@ -7,7 +7,6 @@
 
 #include "kinds/kinds.h"
 #include "raft/adapter/stall_rules.h"
-#include "raft/adapter/subjects.h"
 #include "raft/log/preload.h"
 #include "raft/log/promise_record.h"
 #include "raft/explain/raft_view.h"

@@ -37,6 +37,7 @@ enum class Switch : uint8_t {
 
 /// Position = Rule.
 std::span<const RuleInfo> rules();
+extern const SubjectCatalogue kSubjects;  ///< For ProtocolInfo::subjects.
 /// Position = Switch.
 std::span<const SwitchInfo> switches();
 /// Returns the pseudo-code of all variants, in the format of view/pseudo_code.h.

@@ -1,27 +1,28 @@
 // The subjects that the lab shows of OmniPaxos, step by step.
-#pragma once
-
 #include "replica/subjects.h"
 
-namespace paxoscope::omnipaxos {
+#include "omnipaxos/config/rules.h"
 
-inline constexpr StageText kElected = {
+namespace paxoscope::omnipaxos {
+namespace {
+
+constexpr StageText kElected = {
     Stage::campaign, "{o} is elected", "{o} elects itself with ballot {b}, and sends Prepare.",
     "{why} Nobody votes: each quorum-connected server picks the highest ballot that it knows."};
-inline constexpr StageText kRivals = {
+constexpr StageText kRivals = {
     Stage::rival_campaigns, "{set} send Prepare", "{set} each elect themselves, and send Prepare.",
     "{cause} A server that has promised one of these ballots refuses the lower ones."};
-inline constexpr StageText kRejected = {Stage::support_refused, "{o} gets no promise",
-                                        "{set} {does|do} not promise {o}'s ballot, {b}.", "{event} {why}"};
-inline constexpr StageText kPromised = {
+constexpr StageText kRejected = {Stage::support_refused, "{o} gets no promise",
+                                 "{set} {does|do} not promise {o}'s ballot, {b}.", "{event} {why}"};
+constexpr StageText kPromised = {
     Stage::majority_joined, "A quorum promises {b}", "{set} {has|have} promised {b}.",
     "They now reject lower ballots. Each Promise reports a log's accepted ballot and its length, and {s} "
     "counts them as they arrive."};
-inline constexpr StageText kTakesOver = {
+constexpr StageText kTakesOver = {
     Stage::leader_established, "{s} takes over", "{s} takes over with ballot {b}, and {adopts}.",
     "A quorum has promised {b}, so no leader with a lower ballot can get a new entry chosen."};
 
-inline constexpr StageText kElectionStages[] = {
+constexpr StageText kElectionStages[] = {
     {Stage::ballots_raised, "Ballots are raised", "{set} {raises its ballot|raise their ballots}.",
      "{cause} A ballot is like a Raft term with an owner, and the next round compares the new ones."},
     kElected,
@@ -30,7 +31,7 @@ inline constexpr StageText kElectionStages[] = {
     kPromised,
 };
 
-inline constexpr StageText kLeaderChangeStages[] = {
+constexpr StageText kLeaderChangeStages[] = {
     kElected,
     kRivals,
     kRejected,
@@ -43,7 +44,7 @@ inline constexpr StageText kLeaderChangeStages[] = {
      "A quorum has accepted it in ballot {b}. It is the first new decision in that ballot."},
 };
 
-inline constexpr StageText kLogStages[] = {
+constexpr StageText kLogStages[] = {
     {Stage::proposed, "{s} receives {e}", "{s} receives {proposal}.", "{event} {why}"},
     {Stage::appended, "{s} appends {e}", "{s} appends {e} at index {i}.",
      "It sends the entry to its followers. One accepted ballot covers the whole log."},
@@ -56,7 +57,7 @@ inline constexpr StageText kLogStages[] = {
      "Every running member has the same entries up to index {i}, and can apply them."},
 };
 
-inline constexpr StageText kFutureStages[] = {
+constexpr StageText kFutureStages[] = {
     {Stage::proposed, "{s} proposes {e}", "{s} proposes {e}, and its future is pending.",
      "The future will say whether {e} is decided. A shadow entry tags the proposal with a name and a ballot, "
      "so that {s} can recognize it in any log."},
@@ -78,7 +79,7 @@ inline constexpr StageText kFutureStages[] = {
      "shadow entries, and their commands stay in the log."},
 };
 
-inline constexpr StageText kReconfigurationStages[] = {
+constexpr StageText kReconfigurationStages[] = {
     {Stage::change_appended, "Stop-sign appended", "{s} appends a stop-sign that names {set}.",
      "A stop-sign ends a configuration and names the next members. Only they can append after it."},
     {Stage::change_chosen, "Stop-sign chosen", "{set} {has|have} accepted the stop-sign.",
@@ -97,7 +98,7 @@ inline constexpr StageText kReconfigurationStages[] = {
      "It leads configuration {c}. Ballots are counted within a configuration."},
 };
 
-inline constexpr SubjectInfo kSubjectList[] = {
+constexpr SubjectInfo kSubjectList[] = {
     {Subject::election, "Ballots", kElectionStages},
     {Subject::leader_change, "Leader change", kLeaderChangeStages},
     {Subject::logs, "Logs", kLogStages},
@@ -105,7 +106,9 @@ inline constexpr SubjectInfo kSubjectList[] = {
     {Subject::reconfiguration, "Reconfiguration", kReconfigurationStages},
 };
 
-inline constexpr SubjectCatalogue kSubjects = {
+}  // namespace
+
+constinit const SubjectCatalogue kSubjects = {
     .subjects = kSubjectList,
     .log_order = LogOrder::accepted_epoch,
     .epoch_heading = "Promised",

@@ -1,11 +1,12 @@
 // The subjects that the lab shows of Viewstamped Replication, step by step.
-#pragma once
-
 #include "replica/subjects.h"
 
-namespace paxoscope::vr {
+#include "vr/rules.h"
 
-inline constexpr StageText kLeaderChangeStages[] = {
+namespace paxoscope::vr {
+namespace {
+
+constexpr StageText kLeaderChangeStages[] = {
     {Stage::campaign, "{s} starts a view change", "{s} starts the change to view {b}.",
      "{why} Nobody is elected: the view number determines the next primary, which is {o}."},
     {Stage::majority_joined, "A majority joins", "{set} {has|have} moved to view {b}.",
@@ -19,7 +20,7 @@ inline constexpr StageText kLeaderChangeStages[] = {
      "{why} It is the first new commit in view {b}."},
 };
 
-inline constexpr StageText kLogStages[] = {
+constexpr StageText kLogStages[] = {
     {Stage::proposed, "{s} receives {e}", "{s} receives {proposal}.", "{event} {why}"},
     {Stage::appended, "{s} appends {e}", "{s} appends {e} at op-number {i}.",
      "It sends the operation to the backups in a Prepare."},
@@ -31,20 +32,22 @@ inline constexpr StageText kLogStages[] = {
      "{cause} Every running replica can execute the operations up to op-number {i}."},
 };
 
-inline constexpr SubjectInfo kSubjectList[] = {
+constexpr SubjectInfo kSubjectList[] = {
     {Subject::leader_change, "View change", kLeaderChangeStages},
     {Subject::logs, "Logs", kLogStages},
 };
 
-inline constexpr SubjectCatalogue kSubjects = {.subjects = kSubjectList,
-                                               .log_order = LogOrder::accepted_epoch,
-                                               .epoch_heading = "View",
-                                               .log_epoch_heading = "Last normal view",
-                                               .support_type = "DoViewChange",
-                                               .support_word = "Sent its log",
-                                               .election_word = "view change",
-                                               .chosen_word = "committed",
-                                               .epoch_variable = "view-number",
-                                               .decided_variable = "commit-number"};
+}  // namespace
+
+constinit const SubjectCatalogue kSubjects = {.subjects = kSubjectList,
+                                              .log_order = LogOrder::accepted_epoch,
+                                              .epoch_heading = "View",
+                                              .log_epoch_heading = "Last normal view",
+                                              .support_type = "DoViewChange",
+                                              .support_word = "Sent its log",
+                                              .election_word = "view change",
+                                              .chosen_word = "committed",
+                                              .epoch_variable = "view-number",
+                                              .decided_variable = "commit-number"};
 
 }  // namespace paxoscope::vr

@@ -1,23 +1,24 @@
 // The subjects that the lab shows of Multi-Paxos, step by step.
-#pragma once
-
 #include "replica/subjects.h"
 
-namespace paxoscope::multipaxos {
+#include "multipaxos/rules.h"
 
-inline constexpr StageText kPrepares = {
+namespace paxoscope::multipaxos {
+namespace {
+
+constexpr StageText kPrepares = {
     Stage::campaign, "{o} sends Prepare", "{o} starts phase 1 with ballot {b}.",
     "{why} It asks for promises, with one Prepare for all the log slots that it has not seen decided."};
-inline constexpr StageText kRivals = {
+constexpr StageText kRivals = {
     Stage::rival_campaigns, "{set} send Prepare", "{set} each start phase 1.",
     "{cause} An acceptor that has promised one of these ballots refuses the lower ones."};
-inline constexpr StageText kRefuses = {Stage::support_refused, "{o} gets no promise",
-                                       "{set} {does|do} not promise {o}'s ballot, {b}.", "{event} {why}"};
-inline constexpr StageText kPromised = {
+constexpr StageText kRefuses = {Stage::support_refused, "{o} gets no promise",
+                                "{set} {does|do} not promise {o}'s ballot, {b}.", "{event} {why}"};
+constexpr StageText kPromised = {
     Stage::majority_joined, "A quorum promises", "{set} {has|have} promised {b}.",
     "{cause} An acceptor rejects ballots below its promise, and reports what it has accepted."};
 
-inline constexpr StageText kElectionStages[] = {
+constexpr StageText kElectionStages[] = {
     kPrepares,
     kRivals,
     kRefuses,
@@ -26,7 +27,7 @@ inline constexpr StageText kElectionStages[] = {
      "{why} So it can skip phase 1 for all later slots."},
 };
 
-inline constexpr StageText kLeaderChangeStages[] = {
+constexpr StageText kLeaderChangeStages[] = {
     kPrepares,
     kRivals,
     kRefuses,
@@ -38,7 +39,7 @@ inline constexpr StageText kLeaderChangeStages[] = {
      "{why} It is the first new decision in ballot {b}."},
 };
 
-inline constexpr StageText kLogStages[] = {
+constexpr StageText kLogStages[] = {
     {Stage::proposed, "{s} receives {e}", "{s} receives {proposal}.", "{event} {why}"},
     {Stage::appended, "{s} accepts {e}", "{s} accepts {e} in slot {i}.",
      "Each slot is its own instance of Paxos, with its own accepted ballot."},
@@ -50,20 +51,22 @@ inline constexpr StageText kLogStages[] = {
      "Every running server has the same values up to slot {i}, and can apply them."},
 };
 
-inline constexpr SubjectInfo kSubjectList[] = {
+constexpr SubjectInfo kSubjectList[] = {
     {Subject::election, "Ballots", kElectionStages},
     {Subject::leader_change, "Leader change", kLeaderChangeStages},
     {Subject::logs, "Logs", kLogStages},
 };
 
-inline constexpr SubjectCatalogue kSubjects = {.subjects = kSubjectList,
-                                               .log_order = LogOrder::per_index,
-                                               .epoch_heading = "Promised",
-                                               .log_epoch_heading = nullptr,
-                                               .support_type = "Promise",
-                                               .support_word = "Promised",
-                                               .request_type = "Prepare",
-                                               .epoch_variable = "promised",
-                                               .decided_variable = "decidedIdx"};
+}  // namespace
+
+constinit const SubjectCatalogue kSubjects = {.subjects = kSubjectList,
+                                              .log_order = LogOrder::per_index,
+                                              .epoch_heading = "Promised",
+                                              .log_epoch_heading = nullptr,
+                                              .support_type = "Promise",
+                                              .support_word = "Promised",
+                                              .request_type = "Prepare",
+                                              .epoch_variable = "promised",
+                                              .decided_variable = "decidedIdx"};
 
 }  // namespace paxoscope::multipaxos

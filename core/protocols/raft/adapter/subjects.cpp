@@ -1,31 +1,32 @@
 // The subjects that the lab shows of Raft, step by step.
-#pragma once
-
 #include "replica/subjects.h"
 
-namespace paxoscope::raft {
+#include "raft/rules/rules.h"
 
-inline constexpr StageText kCandidate = {
-    Stage::campaign, "{o} is a candidate", "{o} becomes a candidate for term {b}.",
-    "{why} It increments its term, votes for itself and sends RequestVote."};
-inline constexpr StageText kPolls = {
-    Stage::polled, "{set} {sends|send} PreVote", "{set} {times|time} out, and {asks|ask} for pre-votes.",
-    "{cause} A server increments its term only if a majority would vote for it."};
-inline constexpr StageText kRivals = {
-    Stage::rival_campaigns, "{set} are candidates", "{set} are candidates at the same time.",
-    "{event} Each has voted for itself, and no server votes twice in a term."};
-inline constexpr StageText kRefuses = {Stage::support_refused, "{set} {refuses|refuse} {o}",
-                                       "{set} {refuses|refuse} to vote for {o}.", "{event} {why}"};
-inline constexpr StageText kFails = {Stage::campaign_failed, "{s} gets too few votes",
-                                     "{s} gets too few votes for term {b}."};
-inline constexpr StageText kVoted = {
+namespace paxoscope::raft {
+namespace {
+
+constexpr StageText kCandidate = {Stage::campaign, "{o} is a candidate",
+                                  "{o} becomes a candidate for term {b}.",
+                                  "{why} It increments its term, votes for itself and sends RequestVote."};
+constexpr StageText kPolls = {Stage::polled, "{set} {sends|send} PreVote",
+                              "{set} {times|time} out, and {asks|ask} for pre-votes.",
+                              "{cause} A server increments its term only if a majority would vote for it."};
+constexpr StageText kRivals = {Stage::rival_campaigns, "{set} are candidates",
+                               "{set} are candidates at the same time.",
+                               "{event} Each has voted for itself, and no server votes twice in a term."};
+constexpr StageText kRefuses = {Stage::support_refused, "{set} {refuses|refuse} {o}",
+                                "{set} {refuses|refuse} to vote for {o}.", "{event} {why}"};
+constexpr StageText kFails = {Stage::campaign_failed, "{s} gets too few votes",
+                              "{s} gets too few votes for term {b}."};
+constexpr StageText kVoted = {
     Stage::majority_joined, "A majority votes", "{set} {has|have} voted for {s} in term {b}.",
     "Each server votes once per term, and only for a log that is at least as up-to-date as its own."};
-inline constexpr StageText kAnnounced = {Stage::leader_announced, "Followers learn of it",
-                                         "{set} {knows|know} that {s} leads term {b}.",
-                                         "The leader's messages restart the followers' election timers."};
+constexpr StageText kAnnounced = {Stage::leader_announced, "Followers learn of it",
+                                  "{set} {knows|know} that {s} leads term {b}.",
+                                  "The leader's messages restart the followers' election timers."};
 
-inline constexpr StageText kElectionStages[] = {
+constexpr StageText kElectionStages[] = {
     kPolls,
     kCandidate,
     kRivals,
@@ -37,7 +38,7 @@ inline constexpr StageText kElectionStages[] = {
     kAnnounced,
 };
 
-inline constexpr StageText kLeaderChangeStages[] = {
+constexpr StageText kLeaderChangeStages[] = {
     kPolls,
     kCandidate,
     kRivals,
@@ -51,7 +52,7 @@ inline constexpr StageText kLeaderChangeStages[] = {
      "An entry of term {b} is on a majority, which also commits all entries before it."},
 };
 
-inline constexpr StageText kLogStages[] = {
+constexpr StageText kLogStages[] = {
     {Stage::proposed, "{s} receives {e}", "{s} receives {proposal}.", "{event} {why}"},
     {Stage::appended, "{s} appends {e}", "{s} appends {e} at index {i}.",
      "The entry keeps the leader's term, and travels in AppendEntries."},
@@ -64,7 +65,7 @@ inline constexpr StageText kLogStages[] = {
      "to index {i}."},
 };
 
-inline constexpr StageText kReconfigurationStages[] = {
+constexpr StageText kReconfigurationStages[] = {
     {Stage::learners_added, "Learners catch up", "{set} {becomes a learner|become learners}.",
      "{s} sends {it|them} its log. A learner has no vote, so it cannot hold up commits while it catches up."},
     {Stage::change_appended, "Joint configuration", "{s} appends a joint configuration that leads to {set}.",
@@ -77,24 +78,26 @@ inline constexpr StageText kReconfigurationStages[] = {
      "The membership change is complete."},
 };
 
-inline constexpr SubjectInfo kSubjectList[] = {
+constexpr SubjectInfo kSubjectList[] = {
     {Subject::election, "Election", kElectionStages},
     {Subject::leader_change, "Leader change", kLeaderChangeStages},
     {Subject::logs, "Logs", kLogStages},
     {Subject::reconfiguration, "Membership", kReconfigurationStages},
 };
 
-inline constexpr SubjectCatalogue kSubjects = {.subjects = kSubjectList,
-                                               .log_order = LogOrder::last_entry,
-                                               .epoch_heading = "Term",
-                                               .log_epoch_heading = "Last term",
-                                               .support_type = "RequestVote reply",
-                                               .support_word = "Voted",
-                                               .request_type = "RequestVote",
-                                               .poll_type = "PreVote",
-                                               .poll_reply_type = "PreVote reply",
-                                               .chosen_word = "committed",
-                                               .epoch_variable = "currentTerm",
-                                               .decided_variable = "commitIndex"};
+}  // namespace
+
+constinit const SubjectCatalogue kSubjects = {.subjects = kSubjectList,
+                                              .log_order = LogOrder::last_entry,
+                                              .epoch_heading = "Term",
+                                              .log_epoch_heading = "Last term",
+                                              .support_type = "RequestVote reply",
+                                              .support_word = "Voted",
+                                              .request_type = "RequestVote",
+                                              .poll_type = "PreVote",
+                                              .poll_reply_type = "PreVote reply",
+                                              .chosen_word = "committed",
+                                              .epoch_variable = "currentTerm",
+                                              .decided_variable = "commitIndex"};
 
 }  // namespace paxoscope::raft
