@@ -33,16 +33,16 @@ inline bool is_borne_out(const Milestone& milestone, const Observation& seen, co
   };
   const auto is_in_epoch = [&](const ServerView& one) { return one.epoch.number == milestone.epoch.number; };
   const auto has_entry = [&](const ServerView& one) {
-    const LogCell* cell = cell_at(one, milestone.index);
+    const LogCell* cell = cell_at(one, milestone.index());
     if (cell == nullptr) return false;
-    if (cell->shadow.ballot && cell->attempt_id != milestone.entry.identity) return false;
-    if (milestone.entry.kind == EntryName::Kind::change) return cell->state == CellState::stop_sign;
-    if (milestone.entry.kind == EntryName::Kind::no_op) return cell->content != CellContent::command;
-    return cell->label == milestone.entry.label;
+    if (cell->shadow.ballot && cell->attempt_id != milestone.entry().identity) return false;
+    if (milestone.entry().kind == EntryName::Kind::change) return cell->state == CellState::stop_sign;
+    if (milestone.entry().kind == EntryName::Kind::no_op) return cell->content != CellContent::command;
+    return cell->label == milestone.entry().label;
   };
   const auto lacks_entry = [&](const ServerView& one) { return !has_entry(one); };
   const auto has_decided = [&](const ServerView& one) {
-    return one.decided_index >= milestone.index && has_entry(one);
+    return one.decided_index >= milestone.index() && has_entry(one);
   };
   const auto are_all_holders = [&] {
     return std::all_of(seen.servers.begin(), seen.servers.end(), [&](const ServerView& one) {
@@ -50,7 +50,7 @@ inline bool is_borne_out(const Milestone& milestone, const Observation& seen, co
     });
   };
   const auto has_future = [&](FutureState state) {
-    return milestone.is_routine ||
+    return milestone.is_routine() ||
            std::any_of(seen.futures.begin(), seen.futures.end(), [&](const FutureView& future) {
              return future.server == milestone.server && future.state == state &&
                     (future.settled_event == milestone.event || state == FutureState::unknown);
@@ -89,7 +89,7 @@ inline bool is_borne_out(const Milestone& milestone, const Observation& seen, co
       return all_named(is_in_epoch);
     case Stage::caught_up:
       return all_named([&](const ServerView& one) {
-        return one.role == Role::follower && one.decided_index >= milestone.index;
+        return one.role == Role::follower && one.decided_index >= milestone.index();
       });
     case Stage::leader_established:
     case Stage::leaders_repeat:
@@ -101,7 +101,7 @@ inline bool is_borne_out(const Milestone& milestone, const Observation& seen, co
     case Stage::appended:
       return server->leads && has_entry(*server);
     case Stage::entry_stuck:
-      return are_all_holders() && server->decided_index < milestone.index;
+      return are_all_holders() && server->decided_index < milestone.index();
     case Stage::entry_kept:
       return has_entry(*server);
     case Stage::entry_left_out:
@@ -113,7 +113,7 @@ inline bool is_borne_out(const Milestone& milestone, const Observation& seen, co
     case Stage::chosen:
     case Stage::change_chosen:
       return std::any_of(seen.chosen.begin(), seen.chosen.end(), [&](const ChosenView& one) {
-        return one.cell.index == milestone.index && one.event == milestone.event &&
+        return one.cell.index == milestone.index() && one.event == milestone.event &&
                one.by.size() == count_of(milestone.servers);
       });
     case Stage::first_decision:
@@ -130,41 +130,50 @@ inline bool is_borne_out(const Milestone& milestone, const Observation& seen, co
       for (uint64_t at = world.history().length(); at > 0 && world.history().at(at).event == milestone.event;
            --at)
         if (const HistoryEvent& one = world.history().at(at);
-            one.server == milestone.server && one.command.label() == milestone.entry.label)
+            one.server == milestone.server && one.command.label() == milestone.entry().label)
           return true;
       return false;
     case Stage::late_arrival:
-      return seen.event.message_id == milestone.message->id && seen.event.server == milestone.server;
+      return seen.event.message_id == milestone.as<ArrivalDetail>().message.id &&
+             seen.event.server == milestone.server;
     case Stage::future_cancelled:
       return has_future(FutureState::cancelled);
     case Stage::future_lost:
       return has_future(FutureState::unknown);
     case Stage::mark_replicated:
       return std::any_of(seen.servers.begin(), seen.servers.end(), [&](const ServerView& one) {
-        const LogCell* cell = cell_at(one, milestone.index);
+        const LogCell* cell = cell_at(one, milestone.index());
         return cell != nullptr && cell->shadow.proposer == milestone.other &&
-               cell->low_water_mark == milestone.count;
+               cell->low_water_mark == milestone.as<MarkDetail>().low_water_mark;
       });
     case Stage::shadow_cleaned:
       return all_named([&](const ServerView& one) {
         return std::any_of(one.shadow_log.marks.begin(), one.shadow_log.marks.end(),
                            [&](const LowWaterMark& mark) {
-                             return mark.proposer == milestone.other && mark.counter >= milestone.count;
+                             return mark.proposer == milestone.other &&
+                                    mark.counter >= milestone.as<MarkDetail>().low_water_mark;
                            });
       });
     case Stage::change_appended:
-      return cell_at(*server, milestone.index)->state == CellState::stop_sign;
+      return cell_at(*server, milestone.index())->state == CellState::stop_sign;
     case Stage::learners_added:
     case Stage::configuration_begun:
     case Stage::configuration_committed:
       return std::any_of(seen.configurations.begin(), seen.configurations.end(),
-                         [&](const ConfigurationView& one) { return one.id == milestone.configuration; });
+                         [&](const ConfigurationView& one) {
+                           return one.id == milestone.as<MembersDetail>().configuration;
+                         });
     case Stage::fetch_started:
-      return all_named([&](const ServerView& one) { return one.joining == milestone.configuration; });
+      return all_named(
+          [&](const ServerView& one) { return one.joining == milestone.as<MembersDetail>().configuration; });
     case Stage::joined:
-      return all_named([&](const ServerView& one) { return one.configuration == milestone.configuration; });
+      return all_named([&](const ServerView& one) {
+        return one.configuration == milestone.as<MembersDetail>().configuration;
+      });
     case Stage::change_unheard:
-      return all_named([&](const ServerView& one) { return one.configuration != milestone.configuration; });
+      return all_named([&](const ServerView& one) {
+        return one.configuration != milestone.as<MembersDetail>().configuration;
+      });
     case Stage::change_abandoned:
       return !server->leads;
     case Stage::future_overwritten:
@@ -204,7 +213,7 @@ inline void check_step(const Run& run, const Story& story, const StoryStep& step
   CHECK((told.headline + told.reason + step_label(story, step)).find_first_of("{}") == std::string::npos);
   for (const Milestone& milestone : step.milestones) {
     INFO("stage ", static_cast<int>(milestone.stage));
-    CHECK(is_borne_out(milestone, milestone.index == 0 ? seen : run.observe({milestone.index, 1}),
+    CHECK(is_borne_out(milestone, milestone.index() == 0 ? seen : run.observe({milestone.index(), 1}),
                        run.world()));
   }
   const Milestone& leading = leading_milestone(story.catalogue(), step);

@@ -91,7 +91,7 @@ void check_nothing_is_left_out(StoryReader& reader, const std::string& rest_reas
       if (one.stage == Stage::leader_established) return one.event == leader.first;
       if (one.stage == Stage::leaders_repeat)
         return one.event <= leader.first && contains(one.servers, leader.second.owner);
-      return one.rest == Rest::leaders_repeat;
+      return one.rest() == Rest::leaders_repeat;
     }));
   }
   for (const auto& configuration : history.configurations) {
@@ -104,7 +104,7 @@ void check_nothing_is_left_out(StoryReader& reader, const std::string& rest_reas
   for (const auto& lost : history.lost_entries) {
     INFO(lost.first, " at ", lost.second);
     CHECK(tells(story, [&](const Milestone& one) {
-      return one.stage == Stage::entry_overwritten && one.entry.label == lost.first &&
+      return one.stage == Stage::entry_overwritten && one.entry().label == lost.first &&
              contains(one.servers, lost.second);
     }));
   }
@@ -113,14 +113,14 @@ void check_nothing_is_left_out(StoryReader& reader, const std::string& rest_reas
     CAPTURE(future.command);
     CHECK(tells(story, [&](const Milestone& one) {
       return one.stage >= Stage::future_resolved && one.stage <= Stage::future_lost &&
-             one.entry.label == future.command;
+             one.entry().label == future.command;
     }));
   }
   for (const std::string& proposal : history.proposals) {
     CAPTURE(proposal);
     const auto has = [&](Stage stage) {
       return tells(story,
-                   [&](const Milestone& one) { return one.stage == stage && one.entry.label == proposal; });
+                   [&](const Milestone& one) { return one.stage == stage && one.entry().label == proposal; });
     };
     CHECK(has(Stage::decided) == history.decided.contains(proposal));
     CHECK((has(Stage::decided) || has(Stage::entry_overwritten) || has(Stage::entry_displaced) ||
@@ -131,7 +131,7 @@ void check_nothing_is_left_out(StoryReader& reader, const std::string& rest_reas
     if (entry.action.kind != ActionKind::reconfigure) continue;
     CAPTURE(entry.after_event);
     const bool has_ending = tells(story, [&](const Milestone& one) {
-      const bool is_lost = one.entry.kind == EntryName::Kind::change &&
+      const bool is_lost = one.entry().kind == EntryName::Kind::change &&
                            (one.stage == Stage::entry_overwritten || one.stage == Stage::entry_displaced ||
                             (one.stage >= Stage::future_cancelled && one.stage <= Stage::future_lost));
       return one.event > entry.after_event &&
@@ -140,7 +140,7 @@ void check_nothing_is_left_out(StoryReader& reader, const std::string& rest_reas
     CHECK((has_ending || rest_reason.find(story.catalogue().change_word) != std::string::npos ||
            rest_reason.find("membership change") != std::string::npos));
   }
-  CHECK(rest.rest != Rest::run_ends);
+  CHECK(rest.rest() != Rest::run_ends);
 }
 
 /// A campaign that is said to fail does not win before the next action.
@@ -149,7 +149,7 @@ void check_failures_are_final(const Story& story) {
   for (const StoryStep& step : story.steps()) {
     for (const Milestone& one : step.milestones) {
       if (one.stage == Stage::action) failed.clear();
-      if (one.stage == Stage::campaign_failed && !one.is_poll) failed.insert(one.epoch);
+      if (one.stage == Stage::campaign_failed && !one.as<DefeatDetail>().is_poll) failed.insert(one.epoch);
       if (one.stage == Stage::leader_established) CHECK_FALSE(failed.contains(one.epoch));
     }
   }

@@ -57,7 +57,7 @@ void ComparisonView::go_back(const StepChoice& choice) {
   ComparedMoment moment = stops[std::max<size_t>(count, 1) - 1].moment;
   // From the user's first action, Back leads to the moment at which they chose it.
   const Milestone* action = last.steps[0] != nullptr ? last.steps[0]->find(Stage::action) : nullptr;
-  if (count == 0 && action != nullptr && !action->is_scripted)
+  if (count == 0 && action != nullptr && !action->is_scripted())
     for (std::optional<uint64_t>& event : moment.events)
       if (event) --*event;
   run_.seek_sides(moment);
@@ -121,7 +121,7 @@ void ComparisonView::describe_side(size_t side, std::span<const ComparisonStory:
   ToldStep told =
       step != nullptr ? tell(side, *step, setting) : ToldStep{state_headline(run.observe({1, 0}))};
   if (is_at_rest_ && knows_outcome() && !story_.story(side).has_violation() &&
-      step->find(Stage::rest)->rest != Rest::run_ends)
+      step->find(Stage::rest)->rest() != Rest::run_ends)
     told.headline = outcome_headline(*outcome_, side, run_.now_us()).value_or(told.headline);
   const Subject subject = setting.choice.subject.value_or(told.subject.value_or(Subject::logs));
   std::string note;
@@ -175,8 +175,8 @@ void ComparisonView::describe_strip(const Stops& stops, size_t passed, const Set
   for (const ComparisonStory::Stop& stop : std::span(stops).first(passed)) {
     if (stop.steps[0] != nullptr && kind_of(*stop.steps[0]) == StepKind::action) {
       // A write is less worth naming than the fault that it has followed at once.
-      const std::optional<Action>& done = stop.steps[0]->milestones.front().action;
-      if (action == nullptr || action->time_us != stop.moment.time_us || !done ||
+      const Action* done = stop.steps[0]->milestones.front().action();
+      if (action == nullptr || action->time_us != stop.moment.time_us || done == nullptr ||
           done->kind != ActionKind::propose)
         action = stop.steps[0];
       strip_.actions.push_back(stop.moment.time_us);

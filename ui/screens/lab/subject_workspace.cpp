@@ -342,9 +342,9 @@ void SubjectWorkspace::list_steps() {
     const bool is_action = kind_of(*step) == StepKind::action;
     const std::optional<Subject> subject =
         subject_of(*catalogue_, leading_milestone(*catalogue_, *step, only_subject()));
-    const char* caption = is_action  ? (!first.is_scripted ? "You"
-                                        : run_ != nullptr  ? "Script"
-                                                           : "")
+    const char* caption = is_action  ? (!first.is_scripted() ? "You"
+                                        : run_ != nullptr    ? "Script"
+                                                             : "")
                           : !subject ? ""
                                      : find_subject(*catalogue_, follows_ ? *subject : *subject_)->name;
     strip_.passed.push_back({caption, step_label(story, *step, only_subject()),

@@ -80,14 +80,13 @@ void CatchUpDetector::conclude(const ClusterChange& change, const Epoch& leader,
     returned_ = (returned_ | server_bit(id)) & change.running_where([&](const ServerFacts& one) {
       return is_following(change, one, leader, target_);
     });
-    found.push_back({.stage = Stage::caught_up,
-                     .server = id,
-                     .other = leader.owner,
-                     .servers = returned_,
-                     .epoch = leader,
-                     .index = returner.facts.decided,
-                     .count = count_missed(change, returner, log),
-                     .message = log.snapshot});
+    found.push_back(
+        {.stage = Stage::caught_up,
+         .server = id,
+         .other = leader.owner,
+         .servers = returned_,
+         .epoch = leader,
+         .detail = RepairDetail{returner.facts.decided, count_missed(change, returner, log), log.snapshot}});
     logs_.erase(id);
   }
 }

@@ -55,11 +55,16 @@ void ElectionDetector::observe(const ServerChange& change, Milestones& found) {
            .server = id,
            .other = teller,
            .epoch = before.leads,
-           .has_led = true},
+           .detail = StepDownDetail{true}},
           found);
     else if (supported_.owner == id && supported_ != leader_ && before.promised == supported_ &&
              supersedes(facts.promised, supported_))
-      add({.stage = Stage::stepped_down, .server = id, .other = teller, .epoch = supported_}, found);
+      add({.stage = Stage::stepped_down,
+           .server = id,
+           .other = teller,
+           .epoch = supported_,
+           .detail = StepDownDetail{}},
+          found);
   }
   if (!facts.leads || (leader_ && !supersedes(facts.leads, leader_)))
     return observe_new_leader(change, found);
@@ -70,8 +75,7 @@ void ElectionDetector::observe(const ServerChange& change, Milestones& found) {
   // A server that leads when it is first seen has not taken over in this run.
   has_decided_ = !change.before.is_running;
   has_inherited_ = facts.length > decided_before_;
-  add({.stage = Stage::leader_established, .server = id, .epoch = leader_, .configuration = facts.runs},
-      found);
+  add({.stage = Stage::leader_established, .server = id, .epoch = leader_}, found);
   std::erase_if(joined_, [&](const Epoch& epoch) { return !supersedes(epoch, leader_); });
   std::erase_if(candidacies_, [&](const Candidacy& one) { return !supersedes(one.epoch, leader_); });
   won_election_ = election_++;
@@ -162,8 +166,7 @@ void ElectionDetector::observe_new_leader(const ServerChange& change, Milestones
     add({.stage = Stage::first_decision,
          .server = change.after.id,
          .epoch = leader_,
-         .index = facts.decided,
-         .entry = change.cluster.facts().entry(change.after.id, facts.decided),
+         .detail = EntryDetail{change.cluster.facts().entry(change.after.id, facts.decided), facts.decided},
          .election = won_election_},
         found);
 }
@@ -273,8 +276,7 @@ void ElectionDetector::conclude(const ClusterChange& change, Milestones& found) 
          .other = best->starter,
          .servers = best->supporters,
          .epoch = best->epoch,
-         .opponents = best->opponents,
-         .is_poll = best->is_poll},
+         .detail = DefeatDetail{best->opponents, best->is_poll}},
         found);
   candidacies_.clear();
   raised_ = 0;

@@ -25,11 +25,12 @@ bool is_displaced_at(const RunReplay& replay, LogIndex index, uint64_t identity)
   return chosen && chosen->identity != 0 && chosen->identity != identity;
 }
 
-/// Notes what server `id` has in place of the entry that `lost` is about.
-void note_successor(const ClusterFacts& facts, ServerId id, Milestone& lost) {
-  lost.is_replaced = facts.identity(id, lost.index) != 0;
-  lost.has_successor =
-      lost.entry.kind == EntryKind::change && facts.entry(id, lost.index).kind == EntryKind::change;
+/// Makes a loss of `lost`, by noting what server `id` has in place of its entry.
+void note_successor(const ClusterFacts& facts, ServerId id, Milestone& lost, uint64_t count = 1) {
+  const EntryDetail entry = lost.as<EntryDetail>();
+  lost.detail = LossDetail{
+      entry, facts.identity(id, entry.index) != 0,
+      entry.name.kind == EntryKind::change && facts.entry(id, entry.index).kind == EntryKind::change, count};
 }
 
 }  // namespace
@@ -39,9 +40,7 @@ Milestone EntryDetector::milestone_of(Stage stage, const FollowedEntry& entry, S
   return {.stage = stage,
           .server = server,
           .servers = servers,
-          .index = entry.index,
-          .entry = entry.name,
-          .is_routine = entry.is_routine};
+          .detail = EntryDetail{entry.name, entry.index, entry.is_routine}};
 }
 
 void EntryDetector::conclude(const ClusterChange& change, const Epoch& leader, Milestones& found) {
@@ -118,10 +117,7 @@ void EntryDetector::observe_futures(const ClusterChange& change, Milestones& fou
       found.push_back({.stage = kStages[static_cast<size_t>(future.kind)],
                        .server = future.server,
                        .epoch = future.ended_by,
-                       .index = future.index,
-                       .entry = future.entry,
-                       .is_routine = !is_followed,
-                       .cause = future.cause});
+                       .detail = FutureDetail{{future.entry, future.index, !is_followed}, future.cause}});
   }
 }
 
@@ -130,7 +126,7 @@ void EntryDetector::observe_losses(const ClusterChange& change, const ServerFact
   const ClusterFacts& facts = change.facts();
   std::map<LogIndex, HeldEntry>& entries = logs_[server.id].entries;
   Milestone routine{.stage = Stage::entry_overwritten, .server = server.id, .servers = server_bit(server.id)};
-  routine.is_routine = true;
+  uint64_t routine_count = 0;
   for (auto held = entries.end(); held != entries.begin();) {
     const auto& [index, entry] = *--held;
     const uint64_t now = facts.identity(server.id, index);
@@ -153,14 +149,13 @@ void EntryDetector::observe_losses(const ClusterChange& change, const ServerFact
           milestone_of(Stage::entry_overwritten, {entry.name, index}, server.id, server_bit(server.id)));
       note_successor(facts, server.id, found.back());
     } else if (is_lost && entry.name.kind != EntryKind::no_op) {
-      routine.index = index;
-      routine.entry = entry.name;
-      ++routine.count;
+      routine.detail = EntryDetail{entry.name, index, true};
+      ++routine_count;
     }
     held = entries.erase(held);
   }
-  if (routine.count == 0) return;
-  note_successor(facts, server.id, routine);
+  if (routine_count == 0) return;
+  note_successor(facts, server.id, routine, routine_count);
   found.push_back(routine);
 }
 
@@ -263,7 +258,7 @@ void EntryDetector::observe_mark(const ClusterChange& change, ServerId holder, F
   told = mark;
   entry.mark = milestone_of(Stage::mark_replicated, entry, 0, 0);
   entry.mark->other = mark.proposer;
-  entry.mark->count = mark.counter;
+  entry.mark->detail = MarkDetail{{entry.name, entry.index}, mark.counter};
   found.push_back(*entry.mark);
 }
 

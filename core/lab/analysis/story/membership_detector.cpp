@@ -14,8 +14,7 @@ void MembershipDetector::observe(const ServerChange& change, Milestones& found) 
     found.push_back({.stage = stage,
                      .server = server.id,
                      .servers = servers,
-                     .index = change_index_,
-                     .configuration = id});
+                     .detail = MembersDetail{id, change_index_}});
   };
   const std::vector<Configuration> known = facts.configurations(server.id);
 
@@ -78,7 +77,8 @@ void MembershipDetector::observe_join(const ServerChange& change, Milestone& joi
   for (CatchUpPiece& piece : pieces_[joined.server])
     if (!std::exchange(piece.done, true) && last) piece.donor = last->from;
   for (const ServerId id : servers_in(joined.servers))
-    if (!pieces_[id].empty()) joined.migrations.push_back({id, pieces_[id]});
+    if (!pieces_[id].empty())
+      std::get_if<MembersDetail>(&joined.detail)->migrations.push_back({id, pieces_[id]});
 }
 
 void MembershipDetector::conclude(const ClusterChange& change, Milestones& found) {
@@ -88,7 +88,9 @@ void MembershipDetector::conclude(const ClusterChange& change, Milestones& found
       pieces_[id] = change.facts().describe(id).catch_up;
   if (const auto chosen = change_index_ != 0 ? change.replay.chosen_at(change_index_) : std::nullopt) {
     if (chosen->identity == change_identity_ && chosen->by != 0)
-      found.push_back({.stage = Stage::change_chosen, .servers = chosen->by, .index = change_index_});
+      found.push_back({.stage = Stage::change_chosen,
+                       .servers = chosen->by,
+                       .detail = MembersDetail{.index = change_index_}});
     change_index_ = 0;
   }
   if (change.facts().world() == nullptr) return;
@@ -106,7 +108,10 @@ void MembershipDetector::observe_request(const ClusterChange& change, Milestones
   const ServerFacts* leader = change.running(requested_at_);
   if (leader != nullptr && leader->aims.wants != 0) return;
   if (change.facts().newest_configuration(requested_at_).members != requested_)
-    found.push_back({.stage = Stage::change_abandoned, .server = requested_at_, .servers = requested_});
+    found.push_back({.stage = Stage::change_abandoned,
+                     .server = requested_at_,
+                     .servers = requested_,
+                     .detail = MembersDetail{}});
   requested_at_ = 0;
 }
 
@@ -120,7 +125,8 @@ void MembershipDetector::observe_spread(const ClusterChange& change, Milestones&
     for (const ServerId id : servers_in(network.running()))
       if ((network.heard_by(id) & in_reach) != 0) in_reach |= server_bit(id);
   if (const ServerSet unaware = std::exchange(concerned_, 0) & network.running() & ~in_reach)
-    found.push_back({.stage = Stage::change_unheard, .servers = unaware, .configuration = newest_.id});
+    found.push_back(
+        {.stage = Stage::change_unheard, .servers = unaware, .detail = MembersDetail{newest_.id}});
 }
 
 }  // namespace paxoscope

@@ -97,7 +97,8 @@ bool MilestoneFinder::advance(Milestones& found) {
   const size_t first = found.size();
   const uint32_t election = elections_.election();
   if (step->is_violation) found.push_back({.stage = Stage::violation});
-  if (step->has_remark) found.push_back({.stage = Stage::remark, .is_scripted = true});
+  if (step->has_remark)
+    found.push_back({.stage = Stage::remark, .detail = ActionDetail{.is_scripted = true}});
   if (step->is_action) {
     const Epoch& leader = elections_.leader();
     const auto leads = [&](const ServerFacts& server) {
@@ -106,8 +107,7 @@ bool MilestoneFinder::advance(Milestones& found) {
     found.push_back({.stage = Stage::action,
                      .other = std::any_of(servers_.begin(), servers_.end(), leads) ? leader.owner : 0,
                      .servers = step->action ? server_bit(step->action->a) : 0,
-                     .is_scripted = step->is_scripted,
-                     .action = step->action});
+                     .detail = ActionDetail{step->action, step->is_scripted}});
     update_pace();
   }
   const bool has_changed = observe_servers(*step, found);
@@ -119,8 +119,10 @@ bool MilestoneFinder::advance(Milestones& found) {
   const bool has_ended_wait = requests_.conclude(change, found);
   if (const std::optional<MessageFacts>& message = step->delivered;
       message && message->is_late && !step->is_action)
-    found.push_back(
-        {.stage = Stage::late_arrival, .server = message->to, .other = message->from, .message = message});
+    found.push_back({.stage = Stage::late_arrival,
+                     .server = message->to,
+                     .other = message->from,
+                     .detail = ArrivalDetail{*message}});
 
   for (Milestone& milestone : std::span(found).subspan(first)) {
     // A server notices a missed round only as that ends, so the evidence is in the state before.
@@ -129,7 +131,7 @@ bool MilestoneFinder::advance(Milestones& found) {
     milestone.time_us = at.time_us;
     milestone.alike = &milestone == &found[first] ? group_alike(servers_) : found[first].alike;
     if (milestone.election == 0) milestone.election = election;
-    if (!milestone.is_routine || milestone.stage == Stage::client_served) milestone_us_ = moment.time_us;
+    if (!milestone.is_routine() || milestone.stage == Stage::client_served) milestone_us_ = moment.time_us;
   }
   if (has_changed || has_ended_wait || milestone_us_ == moment.time_us) {
     settled_.reset();

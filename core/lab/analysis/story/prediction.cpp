@@ -19,7 +19,7 @@ struct Horizon {
     for (const StoryStep& step : story.steps()) {
       const Milestone* rest = step.find(Stage::rest);
       if (step.event > event && step.find(Stage::action) != nullptr) return;
-      if (rest != nullptr) reaches_rest = rest->rest != Rest::run_ends && step.event > event;
+      if (rest != nullptr) reaches_rest = rest->rest() != Rest::run_ends && step.event > event;
       for (const Milestone& milestone : step.milestones)
         (step.event > event ? ahead : past).push_back(&milestone);
     }
@@ -31,7 +31,7 @@ const Milestone* first_with(std::span<const Milestone* const> milestones, std::i
                             const std::string& command = "") {
   for (const Milestone* milestone : milestones)
     if (std::find(stages.begin(), stages.end(), milestone->stage) != stages.end() &&
-        (command.empty() || milestone->entry.label == command))
+        (command.empty() || milestone->entry().label == command))
       return milestone;
   return nullptr;
 }
@@ -51,7 +51,7 @@ class Predictor {
     const bool has_failed_election =
         first_with(horizon_.ahead, {Stage::campaign_failed, Stage::quorum_lost}) != nullptr;
     if (elected == nullptr && (!horizon_.reaches_rest || !has_failed_election ||
-                               horizon_.ahead.back()->rest == Rest::leaders_repeat))
+                               horizon_.ahead.back()->rest() == Rest::leaders_repeat))
       return std::nullopt;
     // Once a quorum supports the candidate, the answer is on the screen.
     if (elected != nullptr &&
@@ -79,7 +79,7 @@ class Predictor {
 
   [[nodiscard]] std::optional<Prediction> about_entry() const {
     for (const Milestone* proposal : unique_proposals()) {
-      const std::string& command = proposal->entry.label;
+      const std::string& command = proposal->entry().label;
       const auto decision_in = [&](std::span<const Milestone* const> milestones) {
         return first_with(milestones, {Stage::decided, Stage::first_decision}, command);
       };
@@ -116,7 +116,7 @@ class Predictor {
   [[nodiscard]] std::optional<Prediction> about_future() const {
     if (!seen_.has_shadow_log) return std::nullopt;
     for (const Milestone* proposal : unique_proposals()) {
-      const std::string& command = proposal->entry.label;
+      const std::string& command = proposal->entry().label;
       const bool is_open = std::any_of(seen_.lives.begin(), seen_.lives.end(), [&](const FutureLife& life) {
         return life.command == command && life.waiting();
       });
@@ -146,14 +146,14 @@ class Predictor {
     std::vector<const Milestone*> all, unique;
     std::copy_if(horizon_.past.rbegin(), horizon_.past.rend(), std::back_inserter(all),
                  [](const Milestone* one) {
-                   return one->stage == Stage::proposed && !one->is_routine &&
-                          one->entry.kind == EntryName::Kind::command;
+                   return one->stage == Stage::proposed && !one->is_routine() &&
+                          one->entry().kind == EntryName::Kind::command;
                  });
     std::copy_if(all.begin(), all.end(), std::back_inserter(unique), [&](const Milestone* one) {
-      const auto is_same = [&](const FutureView& future) { return future.command == one->entry.label; };
-      return std::count_if(all.begin(), all.end(),
-                           [&](const Milestone* other) { return other->entry.label == one->entry.label; }) ==
-                 1 &&
+      const auto is_same = [&](const FutureView& future) { return future.command == one->entry().label; };
+      return std::count_if(
+                 all.begin(), all.end(),
+                 [&](const Milestone* other) { return other->entry().label == one->entry().label; }) == 1 &&
              std::count_if(seen_.futures.begin(), seen_.futures.end(), is_same) <= 1;
     });
     return unique;
@@ -198,11 +198,11 @@ std::optional<Prediction> predict(const ComparisonStory& story, const Comparison
         std::any_of(told.steps().begin(), told.steps().end(), [&](const StoryStep& step) {
           return step.event > told.run().event() && step.find(Stage::action) != nullptr;
         });
-    if (has_action_ahead || rest.milestones.front().rest == Rest::run_ends) return std::nullopt;
+    if (has_action_ahead || rest.milestones.front().rest() == Rest::run_ends) return std::nullopt;
     has_future |= horizon.reaches_rest;
     answers[side] = outcome.metrics(side).outcome != RunOutcome::stuck;
     elects[side] =
-        first_new_leader(horizon) != nullptr || rest.milestones.front().rest == Rest::leaders_repeat;
+        first_new_leader(horizon) != nullptr || rest.milestones.front().rest() == Rest::leaders_repeat;
   }
   const bool is_about_answers = !answers[0] || !answers[1];
   if (!has_future || (!is_about_answers && !elects[0] && !elects[1])) return std::nullopt;

@@ -40,11 +40,11 @@ bool RequestDetector::conclude(const ClusterChange& change, Milestones& found) {
       found.push_back({.stage = *stage,
                        .server = event.server,
                        .other = open.server,
-                       .entry = std::move(name),
-                       .count = open.decided,
-                       .is_repeated = was_resent && event.kind == HistoryEventKind::ok &&
-                                      change.facts().world()->reads().empty(),
-                       .request = event});
+                       .detail = RequestDetail{{std::move(name)},
+                                               event,
+                                               open.decided,
+                                               was_resent && event.kind == HistoryEventKind::ok &&
+                                                   change.facts().world()->reads().empty()}});
     open.server = event.server;
     if (!event.ends()) continue;
     open_.erase(request);

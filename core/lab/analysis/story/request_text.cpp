@@ -27,14 +27,15 @@ std::string answer_words(const HistoryEvent& end) {
 std::string source_of_result(const Phrases& phrases, const World& world, const Milestone& milestone) {
   const char* decided = phrases.words.final;
   for (const World::ReadAt& read : world.reads()) {
-    if (read.command.identity() != milestone.entry.identity) continue;
+    if (read.command.identity() != milestone.entry().identity) continue;
     const std::string source =
         concat("It reads its own state", read.index == 0 ? "" : concat(" after index ", read.index),
                ", without a log entry. ");
-    return read.index >= milestone.count ? concat(source, "That state has everything that was ", decided,
-                                                  " when the read arrived, so the read is not stale.")
-                                         : concat(source, "Index ", milestone.count, " was already ", decided,
-                                                  " when the read arrived, so the read may be stale.");
+    return read.index >= milestone.as<RequestDetail>().decided_before
+               ? concat(source, "That state has everything that was ", decided,
+                        " when the read arrived, so the read is not stale.")
+               : concat(source, "Index ", milestone.as<RequestDetail>().decided_before, " was already ",
+                        decided, " when the read arrived, so the read may be stale.");
   }
   return "The request has gone through the log, so its result reflects every entry before its own.";
 }
@@ -42,8 +43,9 @@ std::string source_of_result(const Phrases& phrases, const World& world, const M
 /// Says whether a retry has put a request into the log of the answering server more than once.
 std::string duplicates_in_log(const Phrases& phrases, const ClusterFacts& facts, const Milestone& milestone) {
   std::vector<std::string> indexes;
-  for (LogIndex index = milestone.count + 1; index <= facts.server(milestone.server).disk.length; ++index)
-    if (facts.entry(milestone.server, index).request == milestone.entry.request)
+  for (LogIndex index = milestone.as<RequestDetail>().decided_before + 1;
+       index <= facts.server(milestone.server).disk.length; ++index)
+    if (facts.entry(milestone.server, index).request == milestone.entry().request)
       indexes.push_back(concat(index));
   if (indexes.size() < 2) return "";
   return concat(phrases.name(milestone.server), "'s log has it at indexes ", list_in_words(indexes),
@@ -58,8 +60,8 @@ std::string client_label(const HistoryEvent& request) {
 }
 
 std::string request_headline(const Phrases& phrases, const Milestone& milestone) {
-  const HistoryEvent& event = *milestone.request;
-  const std::string server = phrases.name(milestone.server), command = phrases.entry(milestone.entry);
+  const HistoryEvent& event = milestone.as<RequestDetail>().event;
+  const std::string server = phrases.name(milestone.server), command = phrases.entry(milestone.entry());
   const std::string client = client_label(event);
   if (event.command.client == 0) return concat(server, " answers ", command, answer_words(event), ".");
   if (event.kind == HistoryEventKind::asked)
@@ -69,13 +71,13 @@ std::string request_headline(const Phrases& phrases, const Milestone& milestone)
                   " gives up on ", command, ".");
   return concat(
       server, " answers client ", client, "'s ", command, answer_words(event),
-      milestone.is_repeated
+      milestone.as<RequestDetail>().is_repeated
           ? ". It has applied that request before, so it repeats the result from the client's session."
           : ".");
 }
 
 std::string request_reason(const Phrases& phrases, const ClusterFacts& facts, const Milestone& milestone) {
-  const HistoryEvent& event = *milestone.request;
+  const HistoryEvent& event = milestone.as<RequestDetail>().event;
   const World& world = *facts.world();
   if (event.command.client == 0) return source_of_result(phrases, world, milestone);
   if (event.kind == HistoryEventKind::unknown)

@@ -95,7 +95,7 @@ class StandingWriter {
     std::string text = missing_quorum();
     const bool lacks_quorum = !text.empty();
     const char* role = phrases_.words.leader;
-    if (rest.rest == Rest::leaders_repeat) {
+    if (rest.rest() == Rest::leaders_repeat) {
       text = count_of(rest.servers) > 1
                  ? concat("No ", role, " lasts: ", phrases_.list(rest.servers),
                           " keep taking over or starting ", phrases_.election_word, "s.")
@@ -116,9 +116,9 @@ class StandingWriter {
         append_sentences(text,
                          phrases_.subject(outdated, "has", "have") + " missed the latest reconfiguration.");
     }
-    if (rest.rest != Rest::leaders_repeat && standing_.old_leaders != 0)
+    if (rest.rest() != Rest::leaders_repeat && standing_.old_leaders != 0)
       append_sentences(text, old_leaders());
-    if (rest.rest == Rest::elections_repeat)
+    if (rest.rest() == Rest::elections_repeat)
       append_sentences(text, concat(phrases_.subject(rest.servers, "keeps", "keep"), " starting ",
                                     phrases_.election_word, "s that fail."));
     append_sentences(text, stall_rule);
@@ -127,7 +127,7 @@ class StandingWriter {
                                         : "A link keeps failing and recovering.");
     if (standing_.failed != 0)
       append_sentences(text, phrases_.subject(standing_.failed, "has", "have") + " failed an assertion.");
-    if (!lacks_quorum) append_sentences(text, absentees(rest.rest == Rest::leaders_repeat));
+    if (!lacks_quorum) append_sentences(text, absentees(rest.rest() == Rest::leaders_repeat));
     append_sentences(text, waiting_entries());
     append_sentences(text, unknown_decisions());
     append_sentences(text, membership());
@@ -281,14 +281,14 @@ std::string describe_fault(const Phrases& phrases, const ClusterFacts& facts, Se
 }
 
 bool needs_stall_rule(const ClusterStanding& standing, const Milestone& rest) {
-  return rest.rest == Rest::leaders_repeat ||
-         (rest.rest != Rest::run_ends && standing.leader == 0 && standing.has_running_quorum &&
+  return rest.rest() == Rest::leaders_repeat ||
+         (rest.rest() != Rest::run_ends && standing.leader == 0 && standing.has_running_quorum &&
           connected_servers(standing.network) != 0);
 }
 
 const char* rest_headline(const World& world, const Milestone& rest) {
-  if (rest.rest == Rest::run_ends) return "The run has reached its limit, and has not come to rest.";
-  if (rest.rest != Rest::settled) return "From here on, the same thing happens again and again.";
+  if (rest.rest() == Rest::run_ends) return "The run has reached its limit, and has not come to rest.";
+  if (rest.rest() != Rest::settled) return "From here on, the same thing happens again and again.";
   if (trial_pace(world).is_unreliable()) return "Nothing new happens for a long time.";
   return has_active_client(world) ? "Nothing new happens until you act."
                                   : "Nothing more happens until you act.";

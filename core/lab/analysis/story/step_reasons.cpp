@@ -41,19 +41,19 @@ class ReasonWriter {
         event_(moment.event) {}
 
   [[nodiscard]] std::optional<std::string> headline_for(const Milestone& milestone) const {
-    if (milestone.request) return request_headline(phrases_, milestone);
+    if (milestone.find<RequestDetail>() != nullptr) return request_headline(phrases_, milestone);
     if (milestone.stage == Stage::caught_up && holders_of_leftovers(milestone) != 0)
       return concat(phrases_.subject(milestone.servers, "follows ", "follow "),
                     phrases_.name(milestone.other), " now.");
     if (milestone.stage == Stage::entry_overwritten && has_other_copy(milestone))
-      return concat("A copy of ", phrases_.entry(milestone.entry), " is ",
-                    milestone.is_replaced ? "overwritten" : "deleted", " at ",
+      return concat("A copy of ", phrases_.entry(milestone.entry()), " is ",
+                    milestone.as<LossDetail>().is_replaced ? "overwritten" : "deleted", " at ",
                     phrases_.list(milestone.servers), ".");
     return std::nullopt;
   }
 
   [[nodiscard]] std::optional<std::string> reason_for(const Milestone& milestone) const {
-    if (milestone.request) return request_reason(phrases_, facts_, milestone);
+    if (milestone.find<RequestDetail>() != nullptr) return request_reason(phrases_, facts_, milestone);
     switch (milestone.stage) {
       case Stage::action:
         return action(milestone);
@@ -129,21 +129,22 @@ class ReasonWriter {
   [[nodiscard]] std::string caught_up(const Milestone& milestone) const {
     const std::string name = phrases_.name(milestone.server), leader = phrases_.name(milestone.other);
     const char* decided = phrases_.words.final;
+    const auto& repair = milestone.as<RepairDetail>();
     std::string text;
-    if (milestone.count > 0)
-      text = concat(name, " had missed ", milestone.count, " ", decided,
-                    milestone.count > 1 ? " entries." : " entry.");
-    if (const std::optional<MessageFacts>& snapshot = milestone.message)
+    if (repair.missed > 0)
+      text = concat(name, " had missed ", repair.missed, " ", decided,
+                    repair.missed > 1 ? " entries." : " entry.");
+    if (const std::optional<MessageFacts>& snapshot = repair.snapshot)
       append_sentences(text, concat(text.empty() ? name : "It", " has installed a snapshot from ",
                                     phrases_.name(snapshot->from), ", which has compacted its log."));
     append_sentences(text,
-                     concat(text.empty() || milestone.message ? name : "It", " now follows ", leader, " in ",
+                     concat(text.empty() || repair.snapshot ? name : "It", " now follows ", leader, " in ",
                             phrases_.words.epoch, " ", ballot_name(phrases_.names, milestone.epoch),
-                            milestone.index == 0
+                            milestone.index() == 0
                                 ? ""
-                                : concat(", and knows what is ", decided, " up to index ", milestone.index),
+                                : concat(", and knows what is ", decided, " up to index ", milestone.index()),
                             "."));
-    if (milestone.count == 0 && milestone.index > 0)
+    if (repair.missed == 0 && milestone.index() > 0)
       append_sentences(text, "Its log was already complete up to there.");
     if (const ServerId holder = first_of(holders_of_leftovers(milestone))) {
       const LogIndex index = first_leftover(holder, milestone.other);
@@ -199,7 +200,7 @@ class ReasonWriter {
   [[nodiscard]] std::optional<std::string> cancellation(const Milestone& milestone) const {
     if (world_ == nullptr || find_subject(story_.catalogue(), Subject::futures) != nullptr)
       return std::nullopt;
-    std::string cause = milestone.cause;
+    std::string cause = milestone.as<FutureDetail>().cause;
     if (cause.empty()) return "";
     if (const size_t at = cause.find("{0}"); at != std::string::npos)
       cause.replace(at, 3, ballot_name(phrases_.names, milestone.epoch));
@@ -209,16 +210,16 @@ class ReasonWriter {
 
   /// Returns whether the story tells of the same request at another index, or a log has it there now.
   [[nodiscard]] bool has_other_copy(const Milestone& lost) const {
-    const uint64_t request = lost.entry.request;
+    const uint64_t request = lost.entry().request;
     if (request == 0) return false;
     for (const StoryStep& step : story_.steps())
       for (const Milestone& other : step.milestones)
-        if (other.entry.request == request && other.index != lost.index &&
+        if (other.entry().request == request && other.index() != lost.index() &&
             (other.stage == Stage::appended || other.stage == Stage::first_decision ||
              other.stage == Stage::client_served))
           return true;
     for (const ServerId id : servers_in(facts_.servers()))
-      for (LogIndex index = lost.index + 1; index <= facts_.server(id).disk.length; ++index)
+      for (LogIndex index = lost.index() + 1; index <= facts_.server(id).disk.length; ++index)
         if (facts_.entry(id, index).request == request) return true;
     return false;
   }
@@ -233,17 +234,17 @@ class ReasonWriter {
       const DiskFacts disk = facts_.server(id).disk;
       if (world_ == nullptr || disk.gone != 0 || disk.length > kMaxSearched) return text;
       for (LogIndex index = 1; index <= disk.length; ++index)
-        if (facts_.entry(id, index).identity == milestone.entry.identity) return text;
+        if (facts_.entry(id, index).identity == milestone.entry().identity) return text;
     }
-    return concat(text, " No log has ", phrases_.entry(milestone.entry), ".");
+    return concat(text, " No log has ", phrases_.entry(milestone.entry()), ".");
   }
 
   [[nodiscard]] std::optional<std::string> action(const Milestone& milestone) const {
-    const char* rule = milestone.action ? rule_of_fault(milestone.action->kind) : nullptr;
+    const char* rule = milestone.action() != nullptr ? rule_of_fault(milestone.action()->kind) : nullptr;
     if (rule == nullptr && plural_fault(milestone) == nullptr) return std::nullopt;
-    if (milestone.action->kind == ActionKind::add_spare)
+    if (milestone.action()->kind == ActionKind::add_spare)
       return "A spare is no member until a reconfiguration names it.";
-    if (milestone.action->kind == ActionKind::restart)
+    if (milestone.action()->kind == ActionKind::restart)
       return world_->traits().keeps_disks ? "Each has only what is on its disk."
                                           : "They have lost all their state, and must recover it from the "
                                             "others before they can take part.";
@@ -288,8 +289,9 @@ class ReasonWriter {
 
   [[nodiscard]] std::string campaign_failed(const Milestone& milestone) const {
     const ServerId candidate = milestone.server, starter = milestone.other;
+    const auto& defeat = milestone.as<DefeatDetail>();
     const Configuration known = facts_.newest_configuration(starter);
-    ServerSet missing = (known.members | known.outgoing) & ~milestone.servers & ~milestone.opponents;
+    ServerSet missing = (known.members | known.outgoing) & ~milestone.servers & ~defeat.opponents;
     const std::string size = phrases_.quorum_size(facts_, starter, QuorumUse::electing);
     std::string text;
     if (*world_->protocol().info().subjects->request_type == 0) {
@@ -313,13 +315,13 @@ class ReasonWriter {
       return text;
     }
     const ServerSet others = milestone.servers & ~server_bit(candidate);
-    text = concat("It has only its own ", milestone.is_poll ? "pre-vote" : phrases_.words.promise,
+    text = concat("It has only its own ", defeat.is_poll ? "pre-vote" : phrases_.words.promise,
                   others == 0 ? ""
                               : concat(count_of(others) == 1 ? " and that of " : " and those of ",
                                        phrases_.list(others)),
                   ", and ", size, ".");
-    if (milestone.opponents != 0)
-      append_sentences(text, phrases_.subject(milestone.opponents, "has refused.", "have refused."));
+    if (defeat.opponents != 0)
+      append_sentences(text, phrases_.subject(defeat.opponents, "has refused.", "have refused."));
     append_sentences(text, phrases_.why_unreached(*world_, candidate, missing));
     if (missing != 0) append_sentences(text, concat("No answer has come from ", phrases_.list(missing), "."));
     return text;
@@ -355,27 +357,28 @@ class ReasonWriter {
     const std::string owner = leader == 0 || leader == server.id
                                   ? concat("The new ", words.leader, "'s log")
                                   : concat("The log of the ", words.leader, ", ", phrases_.name(leader), ",");
+    const auto& loss = milestone.as<LossDetail>();
     const bool is_copy = has_other_copy(milestone);
-    std::string text = facts_.identity(server.id, milestone.index) != 0
+    std::string text = facts_.identity(server.id, milestone.index()) != 0
                            ? concat(owner, " has ",
-                                    phrases_.entry(facts_.entry(server.id, milestone.index), false,
-                                                   milestone.has_successor ? "later " : ""),
-                                    " at index ", milestone.index, " instead.")
+                                    phrases_.entry(facts_.entry(server.id, milestone.index()), false,
+                                                   loss.has_successor ? "later " : ""),
+                                    " at index ", milestone.index(), " instead.")
                            : concat(owner, " does not have it.");
     ServerSet holders = 0;
     for (const ServerId id : servers_in(facts_.servers()))
-      if (facts_.entry(id, milestone.index) == milestone.entry) holders |= server_bit(id);
+      if (facts_.entry(id, milestone.index()) == milestone.entry()) holders |= server_bit(id);
     append_sentences(text,
                      concat("That is safe, because ", is_copy ? "this copy of " : "",
-                            phrases_.entry(milestone.entry, false, milestone.has_successor ? "earlier " : ""),
+                            phrases_.entry(milestone.entry(), false, loss.has_successor ? "earlier " : ""),
                             " was never ", words.final, "."));
     append_sentences(text, holders == 0
                                ? "No log has it there any more."
                                : concat("Only ", phrases_.subject(holders, "still has it", "still have it"),
                                         is_copy ? " there." : "."));
-    if (milestone.count > 1)
+    if (loss.count > 1)
       append_sentences(text, concat("The same happens to ",
-                                    quantity(milestone.count - 1, "later entry", "later entries"), "."));
+                                    quantity(loss.count - 1, "later entry", "later entries"), "."));
     return text;
   }
 
@@ -401,8 +404,8 @@ std::string reason_addition(const StepMoment& moment, const Milestone& milestone
 }
 
 const char* plural_fault(const Milestone& milestone) {
-  if (!milestone.action || count_of(milestone.servers) < 2) return nullptr;
-  switch (milestone.action->kind) {
+  if (milestone.action() == nullptr || count_of(milestone.servers) < 2) return nullptr;
+  switch (milestone.action()->kind) {
     case ActionKind::crash:
       return " crash";
     case ActionKind::restart:

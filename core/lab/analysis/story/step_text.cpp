@@ -79,19 +79,28 @@ struct StageFiller {
     if (key == "o") return phrases.name(milestone.other);
     if (key == "set") return phrases.list(milestone.servers);
     if (key == "b") return ballot_name(phrases.names, milestone.epoch);
-    if (key == "i") return concat(milestone.index);
-    if (key == "n") return concat(milestone.count);
-    if (key == "c") return concat(milestone.configuration);
-    if (key == "k") return client_label(*milestone.request);
-    if (key == "m")
-      return milestone.message->type.empty() ? "heartbeat" : std::string(milestone.message->type);
-    if (key == "yields") return milestone.has_led ? "steps down" : "gives up its bid to lead";
-    if (key == "lost") return milestone.is_replaced ? "overwritten" : "deleted";
-    if (key == "e")
-      return phrases.entry(milestone.entry, begins_sentence, milestone.has_successor ? "earlier " : "");
+    if (key == "i") return concat(milestone.index());
+    if (key == "n") return concat(milestone.as<MarkDetail>().low_water_mark);
+    if (key == "c")
+      return concat(milestone.stage == Stage::leader_established
+                        ? milestone.epoch.configuration
+                        : milestone.as<MembersDetail>().configuration);
+    if (key == "k") return client_label(milestone.as<RequestDetail>().event);
+    if (key == "m") {
+      const std::string_view type = milestone.as<ArrivalDetail>().message.type;
+      return type.empty() ? "heartbeat" : std::string(type);
+    }
+    if (key == "yields")
+      return milestone.as<StepDownDetail>().has_led ? "steps down" : "gives up its bid to lead";
+    if (key == "lost") return milestone.as<LossDetail>().is_replaced ? "overwritten" : "deleted";
+    if (key == "e") {
+      const auto* loss = milestone.find<LossDetail>();
+      return phrases.entry(milestone.entry(), begins_sentence,
+                           loss != nullptr && loss->has_successor ? "earlier " : "");
+    }
     if (key == "proposal")
-      return (milestone.entry.kind == EntryName::Kind::change ? "" : "the proposal ") +
-             phrases.entry(milestone.entry);
+      return (milestone.entry().kind == EntryName::Kind::change ? "" : "the proposal ") +
+             phrases.entry(milestone.entry());
     if (key == "comparison") return comparison();
     if (key == "adopts") return adoption();
     if (key == "event") return title();
@@ -123,7 +132,7 @@ std::string aside_sentence(const StageFiller& filler, const Milestone& leading, 
                            std::optional<Subject> view) {
   const Milestone& milestone = filler.milestone;
   const Stage stage = milestone.stage;
-  const bool is_same_entry = leading.entry == milestone.entry;
+  const bool is_same_entry = leading.entry() == milestone.entry();
   if (!is_told_aside(stage) || (stage == Stage::decided && is_same_entry && leading.stage != Stage::chosen) ||
       (stage == Stage::appended && is_same_entry && leading.stage == Stage::proposed && view))
     return "";
@@ -158,13 +167,14 @@ ToldStep tell_rest(const Phrases& phrases, const ClusterFacts& facts, const Stor
   ClusterStanding standing(facts);
   for (const StoryStep& step : story.steps())
     for (const Milestone& milestone : step.milestones)
-      if (milestone.stage == Stage::decided) standing.note_decision(milestone.entry, milestone.index);
+      if (milestone.stage == Stage::decided) standing.note_decision(milestone.entry(), milestone.index());
   const bool wants_rule = needs_stall_rule(standing, rest);
   const bool has_rule =
       wants_rule && setting.progress != nullptr && !setting.progress->diagnosis.causes.empty();
-  Milestone topic{.stage = standing.leader == 0 || rest.rest == Rest::leaders_repeat ? Stage::campaign
-                                                                                     : Stage::appended};
-  if (!standing.waiting.empty()) topic = {.stage = Stage::appended, .entry = standing.waiting.front().name};
+  Milestone topic{.stage = standing.leader == 0 || rest.rest() == Rest::leaders_repeat ? Stage::campaign
+                                                                                       : Stage::appended};
+  if (!standing.waiting.empty())
+    topic = {.stage = Stage::appended, .detail = EntryDetail{standing.waiting.front().name}};
   return {rest_headline(*facts.world(), rest),
           describe_rest(phrases, facts, standing, rest,
                         has_rule ? setting.progress->diagnosis.causes.front().rule->text : ""),
@@ -241,14 +251,14 @@ std::string step_label(const Story& story, const StoryStep& step, std::optional<
   if (first.stage == Stage::remark) {
     for (const MarkRecord& mark : run.timeline().marks)
       if (mark.event == step.event && mark.kind == MarkKind::narration) return mark.label;
-  } else if (first.stage == Stage::rest && first.rest != Rest::settled) {
-    return first.rest == Rest::run_ends ? "The end" : "It repeats";
+  } else if (first.stage == Stage::rest && first.rest() != Rest::settled) {
+    return first.rest() == Rest::run_ends ? "The end" : "It repeats";
   } else if (const char* verb = plural_fault(first)) {
     return phrases.list(first.servers) + verb;
-  } else if (first.action && first.action->kind == ActionKind::propose) {
-    return concat("Propose ", first.action->text, " at ", phrases.name(first.action->a));
-  } else if (first.action) {
-    Action action = *first.action;
+  } else if (first.action() != nullptr && first.action()->kind == ActionKind::propose) {
+    return concat("Propose ", first.action()->text, " at ", phrases.name(first.action()->a));
+  } else if (first.action() != nullptr) {
+    Action action = *first.action();
     if (const ArrowRecord* message = run.timeline().arrow(action.message_id)) {
       action.message_id = 0;
       action.text = message->name;

@@ -109,7 +109,7 @@ StoryCursor::Place StoryCursor::go_back(std::optional<Subject> subject) {
   if (!steps.empty()) place.moment = {steps.back()->event, steps.back()->time_us};
   // From the user's own action, Back leads to the moment at which they chose it.
   if (const Milestone* action = here != nullptr ? here->find(Stage::action) : nullptr;
-      action != nullptr && !action->is_scripted) {
+      action != nullptr && !action->is_scripted()) {
     uint64_t event = run.event() - 1;
     while (event > place.moment.event && run.timeline().origins[event].kind == EventKind::action) --event;
     place.moment = {event, run.timeline().event_times_us[event]};

@@ -29,13 +29,13 @@ bool is_about_leadership(Stage stage) {
 
 bool begins_episode(const Milestone& milestone) {
   return milestone.stage == Stage::action &&
-         !(milestone.action && milestone.action->kind == ActionKind::propose);
+         !(milestone.action() != nullptr && milestone.action()->kind == ActionKind::propose);
 }
 
 /// Returns whether two actions in a row are told as one.
 bool continues(const Milestone& later, const Milestone& earlier) {
-  if (earlier.event + 1 != later.event || earlier.is_scripted != later.is_scripted) return false;
-  const ActionKind kind = later.action->kind, before = earlier.action->kind;
+  if (earlier.event + 1 != later.event || earlier.is_scripted() != later.is_scripted()) return false;
+  const ActionKind kind = later.action()->kind, before = earlier.action()->kind;
   if (before == ActionKind::add_spare) return kind == before || kind == ActionKind::reconfigure;
   return before == kind && (kind == ActionKind::crash || kind == ActionKind::restart ||
                             kind == ActionKind::pause || kind == ActionKind::resume);
@@ -43,7 +43,7 @@ bool continues(const Milestone& later, const Milestone& earlier) {
 
 /// Returns whether `later` says all that `earlier` does, about more servers.
 bool covers(const Milestone& later, const Milestone& earlier) {
-  if ((earlier.servers & ~later.servers) != 0 && !later.is_routine && earlier.stage != Stage::campaign &&
+  if ((earlier.servers & ~later.servers) != 0 && !later.is_routine() && earlier.stage != Stage::campaign &&
       earlier.stage != Stage::rival_campaigns)
     return false;
   switch (earlier.stage) {
@@ -58,7 +58,7 @@ bool covers(const Milestone& later, const Milestone& earlier) {
     case Stage::support_refused:
       return later.stage == earlier.stage && later.epoch == earlier.epoch;
     case Stage::entry_overwritten:
-      return later.stage == earlier.stage && !earlier.is_routine && later.entry == earlier.entry;
+      return later.stage == earlier.stage && !earlier.is_routine() && later.entry() == earlier.entry();
     case Stage::leader_missed:
     case Stage::quorum_lost:
     case Stage::ballots_raised:
@@ -85,7 +85,7 @@ bool follows_from(const Milestone& later, const Milestone& earlier) {
 /// action comes between, that is one election, which has not failed.
 void join_resumed_campaigns(Milestones& milestones) {
   for (auto failed = milestones.begin(); failed != milestones.end();) {
-    if (failed->stage != Stage::campaign_failed || failed->is_poll) {
+    if (failed->stage != Stage::campaign_failed || failed->as<DefeatDetail>().is_poll) {
       ++failed;
       continue;
     }
@@ -114,7 +114,8 @@ class StoryEditor {
     for (const Milestone& milestone : milestones_) {
       if (milestone.stage == Stage::leader_established) winners_[milestone.election] = milestone.epoch;
       if (milestone.stage == Stage::campaign_failed) failures_[milestone.election] = milestone;
-      if (milestone.is_scripted && milestone.action && milestone.action->kind == ActionKind::propose)
+      if (milestone.is_scripted() && milestone.action() != nullptr &&
+          milestone.action()->kind == ActionKind::propose)
         last_proposal_event_ = milestone.event;
       if (is_candidacy(milestone.stage)) failures_.try_emplace(milestone.election);
       if (find_stage(catalogue, milestone.stage) == nullptr) drop(milestone);
@@ -163,9 +164,9 @@ class StoryEditor {
     for (Milestone& milestone : milestones_) {
       if (milestone.stage == Stage::remark || milestone.stage == Stage::violation)
         noted_event = milestone.event;
-      if (!milestone.action) continue;
-      const ActionKind kind = milestone.action->kind;
-      if (milestone.is_scripted && kind == ActionKind::deliver) drop(milestone);
+      if (milestone.action() == nullptr) continue;
+      const ActionKind kind = milestone.action()->kind;
+      if (milestone.is_scripted() && kind == ActionKind::deliver) drop(milestone);
       if (previous == nullptr || !continues(milestone, *previous)) {
         first = &milestone;
       } else {
@@ -204,7 +205,7 @@ class StoryEditor {
         // A server may force the changes without ever winning.
         if (is_candidacy(stage) && leader_series != nullptr)
           repeats_.back().actor |= server_bit(milestone.server);
-        if (&milestone != leader_series && (is_about_leadership(stage) || milestone.is_routine ||
+        if (&milestone != leader_series && (is_about_leadership(stage) || milestone.is_routine() ||
                                             is_one_of(stage, {Stage::entry_kept, Stage::entry_left_out})))
           drop(milestone);
       } else if (!is_part_of_election(stage)) {
@@ -219,7 +220,7 @@ class StoryEditor {
       } else if (const auto failure = failures_.find(election); failure != failures_.end()) {
         const Milestone& failed = failure->second;
         const bool is_explained = failed.stage == Stage::campaign_failed;
-        uint32_t& told = told_failures[failed.opponents != 0 ? 1 : 0];
+        uint32_t& told = told_failures[is_explained && failed.as<DefeatDetail>().opponents != 0 ? 1 : 0];
         if (told == 0 && (is_explained || told_failures[1] == 0)) told = election;
         if (stage == Stage::support_refused && is_explained && milestone.epoch != failed.epoch)
           drop(milestone);
@@ -243,6 +244,7 @@ class StoryEditor {
       series = &milestone;
       series->stage = stage;
       series->servers = 0;
+      series->detail = {};
     }
     series->servers |= actor;
   }
@@ -283,7 +285,7 @@ class StoryEditor {
         key = milestone.other;
       else if (is_quorum || is_one_of(stage, {Stage::ballots_raised, Stage::support_refused}))
         key = milestone.election;
-      else if (!milestone.is_routine)
+      else if (!milestone.is_routine())
         continue;
       if (!is_told(milestone)) continue;
       ServerSet& known = (is_quorum ? told_quorums_ : told)[{stage, key}];
@@ -299,15 +301,15 @@ class StoryEditor {
     uint64_t scripted_event = 0;
     std::vector<uint64_t> brief;
     for (const Milestone& milestone : episode) {
-      if (milestone.stage == Stage::action && milestone.is_scripted) scripted_event = milestone.event;
+      if (milestone.stage == Stage::action && milestone.is_scripted()) scripted_event = milestone.event;
       if (milestone.stage == Stage::proposed && has_decided && milestone.event == scripted_event &&
           milestone.event != last_proposal_event_)
-        brief.push_back(milestone.entry.identity);
+        brief.push_back(milestone.entry().identity);
       has_decided = has_decided || milestone.stage == Stage::decided;
       if (is_one_of(milestone.stage, {Stage::appended, Stage::chosen, Stage::decided_everywhere,
                                       Stage::mark_replicated, Stage::shadow_cleaned}) &&
           milestone.event != scripted_event &&
-          std::find(brief.rbegin(), brief.rend(), milestone.entry.identity) != brief.rend())
+          std::find(brief.rbegin(), brief.rend(), milestone.entry().identity) != brief.rend())
         drop(milestone);
     }
   }
@@ -337,30 +339,30 @@ class StoryEditor {
     if (end_.kind == StoryEnd::Kind::open) return std::nullopt;
     Milestone rest{.stage = Stage::rest, .event = end_.now.event, .time_us = end_.now.time_us};
     if (end_.kind == StoryEnd::Kind::run_ends) {
-      rest.rest = Rest::run_ends;
+      rest.detail = RestDetail{Rest::run_ends};
       return rest;
     }
     for (const Repeat& repeat : repeats_) {
       if (end_.kind == StoryEnd::Kind::calm || end_.now.time_us - repeat.time_us >= end_.calm_us) continue;
       const Rest kind = repeat.stage == Stage::leaders_repeat ? Rest::leaders_repeat : Rest::elections_repeat;
-      rest.rest = std::max(rest.rest, kind);
+      rest.detail = RestDetail{std::max(rest.rest(), kind)};
       rest.servers |= repeat.actor;
     }
     RunMoment last;
     for (const Milestone& milestone : milestones_)
       if (is_told(milestone) &&
-          (rest.rest == Rest::settled ||
+          (rest.rest() == Rest::settled ||
            !is_one_of(milestone.stage, {Stage::leaders_repeat, Stage::elections_repeat})))
         last = {milestone.event, milestone.time_us};
     RunMoment moment = end_.settled;
     const auto repeat = std::find_if(repeats_.begin(), repeats_.end(),
                                      [&](const Repeat& one) { return one.event > last.event; });
-    if (rest.rest != Rest::settled && repeat != repeats_.end()) moment = {repeat->event, repeat->time_us};
+    if (rest.rest() != Rest::settled && repeat != repeats_.end()) moment = {repeat->event, repeat->time_us};
     // On an unreliable link, servers keep missing each other without any consequence.
     const auto untold = std::find_if(milestones_.begin(), milestones_.end(), [&](const Milestone& one) {
       return one.time_us > last.time_us + end_.period_us;
     });
-    if (rest.rest == Rest::settled && end_.kind == StoryEnd::Kind::restless && untold != milestones_.end())
+    if (rest.rest() == Rest::settled && end_.kind == StoryEnd::Kind::restless && untold != milestones_.end())
       moment = {untold->event, untold->time_us};
     if (moment.event < last.event) moment = last;
     for (const Milestone& milestone : milestones_)

@@ -61,7 +61,7 @@ Result<std::vector<ToldMoment>> slides_of_run(Run& run, const StepChoice& choice
   for (const StoryStep* step : cursor.stops(choice.subject)) {
     run.seek(step->event);
     ToldStep told = tell_step_of(run, cursor.story(), *step, choice.subject);
-    if (const Milestone* rest = step->find(Stage::rest); rest != nullptr && rest->rest == Rest::settled)
+    if (const Milestone* rest = step->find(Stage::rest); rest != nullptr && rest->rest() == Rest::settled)
       told.headline = "How it ends";  // A student cannot act.
     if (!choice.subject) view = told.subject.value_or(view);
     ToldMoment slide = slide_of(run, told, step_label(cursor.story(), *step, choice.subject));

@@ -168,8 +168,8 @@ const StageText* listed_stage(const SubjectInfo* subject, Stage stage) {
 
 /// Returns whether the action is only the trigger of a protocol's step, which says more than it does.
 bool is_trigger(const Milestone& milestone) {
-  if (!milestone.action) return false;
-  const ActionKind kind = milestone.action->kind;
+  if (milestone.action() == nullptr) return false;
+  const ActionKind kind = milestone.action()->kind;
   return kind == ActionKind::propose || kind == ActionKind::reconfigure || kind == ActionKind::deliver ||
          kind == ActionKind::fire;
 }
@@ -225,11 +225,12 @@ const StageText* find_stage(const SubjectCatalogue& catalogue, Stage stage,
 
 std::optional<Subject> subject_of(const SubjectCatalogue& catalogue, const Milestone& milestone) {
   Subject subject = info_of(milestone.stage).subject;
-  if (milestone.entry.kind == EntryName::Kind::change && subject != Subject::leader_change)
+  if (milestone.entry().kind == EntryName::Kind::change && subject != Subject::leader_change)
     subject = Subject::reconfiguration;
-  if (milestone.action && milestone.action->kind == ActionKind::propose) subject = Subject::logs;
-  if (milestone.action &&
-      (milestone.action->kind == ActionKind::reconfigure || milestone.action->kind == ActionKind::add_spare))
+  if (milestone.action() != nullptr && milestone.action()->kind == ActionKind::propose)
+    subject = Subject::logs;
+  if (milestone.action() != nullptr && (milestone.action()->kind == ActionKind::reconfigure ||
+                                        milestone.action()->kind == ActionKind::add_spare))
     subject = Subject::reconfiguration;
   if (subject == Subject::count) return std::nullopt;
   if (find_subject(catalogue, subject) != nullptr) return subject;
@@ -237,7 +238,7 @@ std::optional<Subject> subject_of(const SubjectCatalogue& catalogue, const Miles
 }
 
 bool belongs_to(const SubjectCatalogue& catalogue, const Milestone& milestone, Subject subject) {
-  if (milestone.entry.kind == EntryName::Kind::change && subject == Subject::logs) return false;
+  if (milestone.entry().kind == EntryName::Kind::change && subject == Subject::logs) return false;
   // Each configuration elects a leader, but a later leader change is no part of the reconfiguration.
   if (milestone.stage == Stage::leader_established && subject == Subject::reconfiguration)
     return milestone.epoch.configuration > 1 && milestone.epoch.number <= 1;

@@ -51,9 +51,9 @@ Result<ToldStory> tell_story(const Run& original, TimeUs until_us, uint64_t unti
     if (step.event > last_event) break;
     run.seek(step.event);
     const Milestone* rest = step.find(Stage::rest);
-    const bool is_at_rest = rest != nullptr && rest->rest != Rest::run_ends;
+    const bool is_at_rest = rest != nullptr && rest->rest() != Rest::run_ends;
     told.steps.push_back({tell_step_of(run, story, step), step.event, step.time_us, kind_of(step), is_at_rest,
-                          is_at_rest && rest->rest != Rest::settled});
+                          is_at_rest && rest->rest() != Rest::settled});
   }
   return told;
 }

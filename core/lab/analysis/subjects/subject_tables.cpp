@@ -70,7 +70,8 @@ bool is_left_out(const ClusterFacts& facts, ServerId id, const Configuration& co
 
 void add_migrations(const SubjectMoment& moment, SubjectPicture& picture) {
   const Observation& seen = moment.seen;
-  if (moment.is_reached()) picture.migrations = moment.milestone->migrations;
+  if (moment.is_reached() && moment.is_at(Stage::joined))
+    picture.migrations = moment.milestone->as<MembersDetail>().migrations;
   const ServerView* joining = nullptr;
   for (const ServerView& server : seen.servers) {
     if (server.catch_up.empty()) continue;
@@ -234,18 +235,18 @@ void add_quorum(const SubjectMoment& moment, SubjectPicture& picture) {
   const bool is_about_support = stage == Stage::majority_joined || stage == Stage::campaign_failed;
   if (!is_about_entry && !is_about_support && stage != Stage::followers_synchronized) return;
   if (is_about_entry) {
-    picture.servers.highlighted_index = milestone.index;
+    picture.servers.highlighted_index = milestone.index();
     for (PictureTable::Row& row : picture.servers.rows) row.is_highlighted = false;
   }
   const ServerId teller = milestone.server != 0 ? milestone.server : first_of(milestone.servers);
   const Configuration known = facts.newest_configuration(teller);
   // A joint configuration has two quorums, which the table of configurations counts.
   if (!moment.is_reached() || known.members == 0 || known.outgoing != 0 ||
-      (is_about_entry && milestone.index <= known.begins))
+      (is_about_entry && milestone.index() <= known.begins))
     return;
   const QuorumSizes sizes = facts.quorums(teller, known.id, known.members);
   const ServerSet counted =
-      known.members & (is_about_entry ? holders_of(facts, teller, milestone.index) : milestone.servers);
+      known.members & (is_about_entry ? holders_of(facts, teller, milestone.index()) : milestone.servers);
   const QuorumTally tally{count_of(counted), is_about_support ? sizes.read : sizes.write,
                           count_of(known.members)};
   // A server with a full disk has an entry, but cannot accept it. A wiped one has accepted what it no longer
@@ -271,7 +272,7 @@ void add_futures(const SubjectMoment& moment, SubjectPicture& picture) {
   ShadowRequest request;
   for (const FutureLife& life : seen.lives)
     if (milestone != nullptr && violation_in_log(seen) == nullptr &&
-        life.attempt_id == milestone->entry.identity)
+        life.attempt_id == milestone->entry().identity)
       request.life = &life;
   // Before a proposal, the picture has the proposer's log already.
   for (auto life = seen.lives.rbegin(); life != seen.lives.rend() && request.life == nullptr; ++life)
@@ -279,8 +280,9 @@ void add_futures(const SubjectMoment& moment, SubjectPicture& picture) {
                                       : life->waiting() && violation_in_log(seen) == nullptr)
       request.life = &*life;
   request.is_about_mark = (moment.is_at(Stage::mark_replicated) || moment.is_at(Stage::shadow_cleaned)) &&
-                          request.life != nullptr && request.life->attempt_id == milestone->entry.identity;
-  if (request.is_about_mark && moment.is_reached()) request.sent_mark = milestone->count;
+                          request.life != nullptr && request.life->attempt_id == milestone->entry().identity;
+  if (request.is_about_mark && moment.is_reached())
+    request.sent_mark = milestone->as<MarkDetail>().low_water_mark;
   if (moment.is_at(Stage::shadow_cleaned)) request.other_logs = ShadowRequest::OtherLogs::merged;
   SubjectPicture drawn = shadow_picture(seen, request);
   picture.shadow = std::move(drawn.shadow);
