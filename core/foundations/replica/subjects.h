@@ -76,8 +76,9 @@ enum class Stage : uint8_t {
 
 /// In these texts, "{one|many}" depends on the size of {set}. {event} is the event's own headline, {reasons}
 /// is what the protocol has reported about it, and {why} the first sentence of that. {cause} is {why}, after
-/// {event} if that is needed to say which server it is about. Any other text may state a rule, but must not
-/// name a cause, which could differ from run to run.
+/// {event} if that is needed to say which server it is about. "[Brackets]" enclose a general rule, which
+/// names no server and no number. Every other sentence is a claim about the milestone, which the test of
+/// random users must know how to check.
 struct StageText {
   Stage stage;
   const char* label = "";     ///< A few words for the strip of steps.

@@ -11,12 +11,12 @@ constexpr StageText kPrepares = {
     "{why} It asks for promises, with one Prepare for all the log slots that it has not seen decided."};
 constexpr StageText kRivals = {
     Stage::rival_campaigns, "{set} send Prepare", "{set} each start phase 1.",
-    "{cause} An acceptor that has promised one of these ballots refuses the lower ones."};
+    "{cause} [An acceptor that has promised one of these ballots refuses the lower ones.]"};
 constexpr StageText kRefuses = {Stage::support_refused, "{o} gets no promise",
                                 "{set} {does|do} not promise {o}'s ballot, {b}.", "{event} {why}"};
 constexpr StageText kPromised = {
     Stage::majority_joined, "A quorum promises", "{set} {has|have} promised {b}.",
-    "{cause} An acceptor rejects ballots below its promise, and reports what it has accepted."};
+    "{cause} [An acceptor rejects ballots below its promise, and reports what it has accepted.]"};
 
 constexpr StageText kElectionStages[] = {
     kPrepares,
@@ -34,7 +34,7 @@ constexpr StageText kLeaderChangeStages[] = {
     kPromised,
     {Stage::leader_established, "{s} merges the logs",
      "{s} leads with ballot {b}, and merges the promised logs.",
-     "{reasons} In each slot, the value with the highest ballot wins."},
+     "{reasons} [In each slot, the value with the highest ballot wins.]"},
     {Stage::first_decision, "First decision", "{s} decides {e} in slot {i}.",
      "{why} It is the first new decision in ballot {b}."},
 };
@@ -42,11 +42,11 @@ constexpr StageText kLeaderChangeStages[] = {
 constexpr StageText kLogStages[] = {
     {Stage::proposed, "{s} receives {e}", "{s} receives {proposal}.", "{event} {why}"},
     {Stage::appended, "{s} accepts {e}", "{s} accepts {e} in slot {i}.",
-     "Each slot is its own instance of Paxos, with its own accepted ballot."},
+     "[Each slot is its own instance of Paxos, with its own accepted ballot.]"},
     {Stage::chosen, "{e} is chosen", "{set} {has|have} accepted {e}, so it is chosen.",
-     "Every later leader will find it in phase 1. A leader knows that only from their Accepted messages."},
+     "Every later leader will find it in phase 1. [A leader knows that only from Accepted messages.]"},
     {Stage::decided, "{s} decides {e}", "{s} decides {e} in slot {i}.",
-     "{why} A slot is decided once it and all earlier slots are known to be chosen."},
+     "{why} [A slot is decided once it and all earlier slots are known to be chosen.]"},
     {Stage::decided_everywhere, "Decided everywhere", "{set} {has|have} decided {e}.",
      "Every running server has the same values up to slot {i}, and can apply them."},
 };

@@ -11,25 +11,18 @@ namespace paxoscope {
 struct Phrases {
   std::vector<std::string> names;
   ProtocolWords words;
-  const char* change_word = "";  ///< See SubjectCatalogue for these three.
+  const char* change_word = "";  ///< See SubjectCatalogue for these four.
   const char* election_word = "";
+  const char* chosen_word = "";
   const char* old_leader_rule = "";
 
   [[nodiscard]] std::string name(ServerId id) const { return server_name(names, id); }
   /// Returns "A, B and C".
   [[nodiscard]] std::string list(ServerSet servers) const;
-  /// Returns the servers, followed by the words that agree with their number.
-  [[nodiscard]] std::string subject(ServerSet servers, const char* singular, const char* plural) const;
   /// Returns "z=3" or "the stop-sign". A command keeps its case at the start of a sentence. `which` tells two
   /// changes of the members apart: "earlier ".
   [[nodiscard]] std::string entry(const EntryName& entry, bool begins_sentence = false,
                                   const char* which = "") const;
-  /// Returns "majority", or "quorum" if server `id` uses another size.
-  [[nodiscard]] static const char* quorum_word(const ClusterFacts& facts, ServerId id, QuorumUse use);
-  /// Returns "a majority is 3".
-  [[nodiscard]] std::string quorum_size(const ClusterFacts& facts, ServerId id, QuorumUse use) const;
-  /// Says which of `servers` are down, paused or cut off from `from`, and removes them from `servers`.
-  [[nodiscard]] std::string why_unreached(const World& world, ServerId from, ServerSet& servers) const;
 };
 
 /// Appends `sentences`, if there are any.

@@ -2,95 +2,104 @@
 
 #include <vector>
 
-#include "base/text.h"
+#include "analysis/story/claim_kinds.h"
 #include "replica/key_value.h"
-#include "view/spoken.h"
 #include "world/world.h"
 
 namespace paxoscope {
 namespace {
 
+/// Adds a claim about the milestone's request.
+Sentences& add_request_claim(Sentences& said, Join join, const ClaimKind& kind, const Milestone& milestone,
+                             LogIndex index = 0) {
+  const uint32_t client = milestone.as<RequestDetail>().event.command.client;
+  return said.add(join, kind, {.server = milestone.server, .index = index, .count = client})
+      .about(milestone.entry());
+}
+
 /// Says how a request has ended, to follow "A answers get x".
-std::string answer_words(const HistoryEvent& end) {
+void add_answer(Sentences& said, const Milestone& milestone) {
+  using namespace claims;
+  const HistoryEvent& end = milestone.as<RequestDetail>().event;
   const Operation operation = parse_operation(end.command.label());
   const std::string_view result = end.text.view();
-  if (end.kind == HistoryEventKind::failed) return concat(": it has failed (", result, ")");
-  if (operation.kind == OperationKind::cas)
-    return result == "true"
-               ? ": it has succeeded"
-               : concat(": it has failed, because ", operation.key, " was not ", operation.expected);
-  if (!has_result(operation.kind)) return "";
-  return result.empty() ? concat(": ", operation.key, " has no value") : concat(" with ", result);
+  const auto add = [&](Join join, const ClaimKind& kind, std::string_view text) {
+    add_request_claim(said, join, kind, milestone).naming(text);
+  };
+  if (end.kind == HistoryEventKind::failed) return add(Join::colon, kRequestFailed, result);
+  if (!has_result(operation.kind)) return;
+  if (operation.kind != OperationKind::cas)
+    return result.empty() ? add(Join::colon, kNoValue, operation.key) : add(Join::space, kResult, result);
+  if (result == "true") return add(Join::colon, kSwapped, "");
+  add(Join::colon, kNotSwapped, operation.key);
+  add(Join::space, kValueWasNot, operation.expected);
 }
 
 /// Says from which state a result comes, and whether that was up to date.
-std::string source_of_result(const Phrases& phrases, const World& world, const Milestone& milestone) {
-  const char* decided = phrases.words.final;
+Sentences source_of_result(const World& world, const Milestone& milestone) {
+  using namespace claims;
+  const LogIndex decided = milestone.as<RequestDetail>().decided_before;
+  Sentences said;
   for (const World::ReadAt& read : world.reads()) {
     if (read.command.identity() != milestone.entry().identity) continue;
-    const std::string source =
-        concat("It reads its own state", read.index == 0 ? "" : concat(" after index ", read.index),
-               ", without a log entry. ");
-    return read.index >= milestone.as<RequestDetail>().decided_before
-               ? concat(source, "That state has everything that was ", decided,
-                        " when the read arrived, so the read is not stale.")
-               : concat(source, "Index ", milestone.as<RequestDetail>().decided_before, " was already ",
-                        decided, " when the read arrived, so the read may be stale.");
+    add_request_claim(said, Join::sentence, read.index == 0 ? kReadsEmptyState : kReadsState, milestone,
+                      read.index);
+    return add_request_claim(said, Join::sentence, read.index >= decided ? kReadIsFresh : kReadMayBeStale,
+                             milestone, decided);
   }
-  return "The request has gone through the log, so its result reflects every entry before its own.";
+  return add_request_claim(said, Join::sentence, kThroughLog, milestone);
 }
 
 /// Says whether a retry has put a request into the log of the answering server more than once.
-std::string duplicates_in_log(const Phrases& phrases, const ClusterFacts& facts, const Milestone& milestone) {
-  std::vector<std::string> indexes;
+void add_duplicates(Sentences& said, const ClusterFacts& facts, const Milestone& milestone) {
+  using namespace claims;
+  std::vector<LogIndex> indexes;
   for (LogIndex index = milestone.as<RequestDetail>().decided_before + 1;
        index <= facts.server(milestone.server).disk.length; ++index)
-    if (facts.entry(milestone.server, index).request == milestone.entry().request)
-      indexes.push_back(concat(index));
-  if (indexes.size() < 2) return "";
-  return concat(phrases.name(milestone.server), "'s log has it at indexes ", list_in_words(indexes),
-                facts.world()->config().sessions ? ", but the client's session lets it take effect only once."
-                                                 : ". Without client sessions, nothing filters a duplicate.");
+    if (facts.entry(milestone.server, index).request == milestone.entry().request) indexes.push_back(index);
+  if (indexes.size() < 2) return;
+  for (size_t i = 0; i < indexes.size(); ++i)
+    add_request_claim(said, list_join(i, indexes.size(), Join::sentence), i == 0 ? kCopiesInLog : kCopyAt,
+                      milestone, indexes[i]);
+  const bool has_sessions = facts.world()->config().sessions;
+  said.add(has_sessions ? Join::but : Join::sentence, has_sessions ? kSessionFilters : kNothingFilters);
 }
 
 }  // namespace
 
-std::string client_label(const HistoryEvent& request) {
-  return concat("k", request.command.client);
+Sentences request_headline(const Milestone& milestone) {
+  using namespace claims;
+  const auto& request = milestone.as<RequestDetail>();
+  Sentences said;
+  const auto say = [&](const ClaimKind& kind) -> Sentences& {
+    return add_request_claim(said, Join::sentence, kind, milestone);
+  };
+  const bool is_users = request.event.command.client == 0;
+  if (!is_users && request.event.kind == HistoryEventKind::asked) return say(kResends);
+  if (!is_users && request.event.kind == HistoryEventKind::unknown)
+    return say(milestone.stage == Stage::client_timed_out ? kTimesOutForGood : kGivesUp);
+  add_answer(say(is_users ? kAnswers : kAnswersClient), milestone);
+  if (!is_users && request.is_repeated) say(kRepeatsResult);
+  return said;
 }
 
-std::string request_headline(const Phrases& phrases, const Milestone& milestone) {
-  const HistoryEvent& event = milestone.as<RequestDetail>().event;
-  const std::string server = phrases.name(milestone.server), command = phrases.entry(milestone.entry());
-  const std::string client = client_label(event);
-  if (event.command.client == 0) return concat(server, " answers ", command, answer_words(event), ".");
-  if (event.kind == HistoryEventKind::asked)
-    return concat("Client ", client, " times out, and resends ", command, " to ", server, ".");
-  if (event.kind == HistoryEventKind::unknown)
-    return concat("Client ", client, milestone.stage == Stage::client_timed_out ? " times out, and" : "",
-                  " gives up on ", command, ".");
-  return concat(
-      server, " answers client ", client, "'s ", command, answer_words(event),
-      milestone.as<RequestDetail>().is_repeated
-          ? ". It has applied that request before, so it repeats the result from the client's session."
-          : ".");
-}
-
-std::string request_reason(const Phrases& phrases, const ClusterFacts& facts, const Milestone& milestone) {
+Sentences request_reason(const ClusterFacts& facts, const Milestone& milestone) {
+  using namespace claims;
   const HistoryEvent& event = milestone.as<RequestDetail>().event;
   const World& world = *facts.world();
-  if (event.command.client == 0) return source_of_result(phrases, world, milestone);
+  if (event.command.client == 0) return source_of_result(world, milestone);
+  Sentences said;
   if (event.kind == HistoryEventKind::unknown)
-    return "It does not know whether the request has taken effect, or still will.";
+    return add_request_claim(said, Join::sentence, kOutcomeUnknown, milestone);
   if (event.kind == HistoryEventKind::asked) {
-    const bool is_running = world.host(milestone.other)->status == ServerStatus::up;
-    return concat("It has had no answer from ", phrases.name(milestone.other),
-                  is_running ? "" : ", which is not running",
-                  ", and cannot tell whether the request has taken effect.");
+    said.say(kUnanswered, {milestone.other}).about(milestone.entry());
+    if (world.host(milestone.other)->status != ServerStatus::up)
+      said.add(Join::comma, kNotRunning, {milestone.other});
+    return add_request_claim(said, Join::and_clause, kCannotTell, milestone);
   }
-  std::string text = concat("The client has sent it ", event.command.attempt + 1, " times.");
-  append_sentences(text, duplicates_in_log(phrases, facts, milestone));
-  return text;
+  said.say(kTimesSent, {.count = event.command.attempt + 1U}).about(milestone.entry());
+  add_duplicates(said, facts, milestone);
+  return said;
 }
 
 }  // namespace paxoscope

@@ -3,10 +3,8 @@
 #include <algorithm>
 
 #include "analysis/availability/trial_pace.h"
-#include "base/text.h"
-#include "view/named_text.h"
-#include "view/spoken.h"
-#include "world/describe_names.h"
+#include "analysis/facts/simulated_facts.h"
+#include "analysis/story/claim_kinds.h"
 
 namespace paxoscope {
 namespace {
@@ -25,129 +23,121 @@ bool has_active_client(const World& world) {
 
 class StandingWriter {
  public:
-  StandingWriter(const Phrases& phrases, const ClusterFacts& facts, const ClusterStanding& standing)
-      : phrases_(phrases),
-        facts_(facts),
-        world_(*facts.world()),
-        standing_(standing),
-        network_(standing.network) {}
+  StandingWriter(const ClusterFacts& facts, const ClusterStanding& standing)
+      : facts_(facts), world_(*facts.world()), standing_(standing), network_(standing.network) {}
 
-  /// Says why no server can decide anything. The result is empty if one reaches a quorum.
-  [[nodiscard]] std::string missing_quorum() const {
-    const ServerSet running = network_.running() & standing_.members;
-    if (network_.running() == 0) return "No server is running.";
-    if (standing_.informed == 0) return "No server knows who the members are.";
-    if (standing_.leader != 0) return "";
-    const std::string size = phrases_.quorum_size(facts_, standing_.informed, QuorumUse::electing);
-    if (running == 0) return "No member is running.";
-    if (const ServerSet voters = running & ~standing_.joining;
-        !standing_.has_running_quorum && voters != running)
-      return concat(
-          voters == 0 ? "No running member" : "Of the running members, only " + phrases_.list(voters),
-          " can vote, and ", size, ".");
-    if (!standing_.has_running_quorum)
-      return concat(running != network_.running() ? "Of the members, only " : "Only ",
-                    phrases_.subject(running, "is", "are"), " running, and ", size, ".");
-    if (connected_servers(network_) != 0) return "";
-    uint32_t largest = 0;
-    const char* verb = "reaches";
-    for (const ServerId id : servers_in(running)) {
-      largest = std::max(largest, count_of(network_.peers_of(id) & standing_.members));
-      if (network_.heard_by(id) != network_.peers_of(id)) verb = "has a two-way link to";
+  Sentences take() { return std::move(said_); }
+
+  /// Says why no server can decide anything. Returns false, and says nothing, if one reaches a quorum.
+  bool missing_quorum() {
+    using namespace claims;
+    const ServerSet running = network_.running() & standing_.members, voters = running & ~standing_.joining;
+    const ServerId informed = standing_.informed;
+    if (network_.running() == 0 || informed == 0) {
+      said_.say(network_.running() == 0 ? kNobodyRuns : kMembersUnknown);
+      return true;
     }
-    return concat(largest == 1
-                      ? concat("No member ", verb, " another")
-                      : concat("No server ", verb, " more than ", largest, " members, counting itself"),
-                  ", and ", size, ".");
+    if (standing_.leader != 0) return false;
+    if (running == 0) {
+      said_.say(kNoMemberRuns, {informed});
+      return true;
+    }
+    if (!standing_.has_running_quorum) {
+      said_.say(voters == 0                     ? kNoVoterRuns
+                : voters != running             ? kOnlyVoters
+                : running != network_.running() ? kOnlyMembersRunning
+                                                : kOnlyRunning,
+                {.server = informed, .servers = voters});
+    } else if (connected_servers(network_) == 0) {
+      uint32_t largest = 0;
+      bool is_symmetric = true;
+      for (const ServerId id : servers_in(running)) {
+        largest = std::max(largest, count_of(network_.peers_of(id) & standing_.members));
+        is_symmetric = is_symmetric && network_.heard_by(id) == network_.peers_of(id);
+      }
+      said_.say(largest == 1 ? (is_symmetric ? kNoneReached : kNoneLinked)
+                             : (is_symmetric ? kFewReached : kFewLinked),
+                {.server = informed, .count = largest});
+    } else {
+      return false;
+    }
+    said_.add(quorum_size(facts_, informed, QuorumUse::electing), Join::and_clause);
+    return true;
   }
 
-  [[nodiscard]] std::string leader_reach(ServerId leader) const {
-    const ServerSet others = network_.running() & standing_.members & ~server_bit(leader),
+  void leader_reach(ServerId leader) {
+    using namespace claims;
+    const Configuration known = facts_.newest_configuration(leader);
+    const ServerSet others = network_.running() & (known.members | known.outgoing) & ~server_bit(leader),
                     peers = network_.peers_of(leader) & others;
-    ServerSet listeners = 0;
-    for (const ServerId id : servers_in(others & ~peers))
-      if (contains(network_.heard_by(id), leader)) listeners |= server_bit(id);
+    const Epoch epoch = facts_.server(leader).facts.leads;
+    ServerSet listeners = 0, ahead = 0;
+    for (const ServerId id : servers_in(others)) {
+      if (!contains(peers, id) && contains(network_.heard_by(id), leader)) listeners |= server_bit(id);
+      if (contains(peers, id) && supersedes(facts_.server(id).facts.promised, epoch)) ahead |= server_bit(id);
+    }
     const bool has_quorum = leader == standing_.leader || network_.reaches_quorum(leader);
-    std::string text =
-        concat("The ", phrases_.words.leader, ", ", phrases_.name(leader), ", ",
-               has_quorum ? "still " : "now ", listeners != 0 ? "exchanges messages with " : "reaches ",
-               peers == 0   ? "no other member"
-               : has_quorum ? phrases_.list(peers)
-                            : "only " + phrases_.list(peers),
-               ", and ", phrases_.quorum_size(facts_, leader, QuorumUse::accepting), ".");
-    if (listeners != 0)
-      append_sentences(
-          text, concat("Its messages still reach ", phrases_.list(listeners), ", but the replies are lost."));
-    if (!has_quorum || leader == standing_.leader) return text;
+    said_.say(has_quorum ? kKeepsQuorum : kLosesQuorum, {leader})
+        .add(Join::space,
+             peers == 0   ? (listeners != 0 ? kExchangesWithNobody : kReachesNobody)
+             : has_quorum ? (listeners != 0 ? kExchanges : kReaches)
+                          : (listeners != 0 ? kExchangesOnly : kReachesOnly),
+             {.server = leader, .servers = peers})
+        .add(quorum_size(facts_, leader, QuorumUse::accepting), Join::and_clause);
+    if (listeners != 0) said_.say(kRepliesLost, {.server = leader, .servers = listeners});
+    if (!has_quorum || leader == standing_.leader) return;
     if (const ServerSet full = standing_.full & network_.peers_of(leader))
-      append_sentences(text, "But " + phrases_.subject(full, "has a full disk.", "have full disks."));
-    ServerSet ahead = 0;
-    for (const ServerId id : servers_in(peers))
-      if (supersedes(facts_.server(id).facts.promised, facts_.server(leader).facts.leads))
-        ahead |= server_bit(id);
-    if (ahead != 0)
-      append_sentences(text, concat("But ", phrases_.subject(ahead, "has ", "have "), phrases_.words.joined,
-                                    " a higher ", phrases_.words.epoch, "."));
-    return text;
+      said_.add(Join::but_sentence, kDiskFull, {.servers = full});
+    if (ahead != 0) said_.add(Join::but_sentence, kInHigherEpoch, {.servers = ahead, .epoch = epoch});
   }
 
-  [[nodiscard]] std::string at_rest(const Milestone& rest, const std::string& stall_rule) const {
-    std::string text = missing_quorum();
-    const bool lacks_quorum = !text.empty();
-    const char* role = phrases_.words.leader;
-    if (rest.rest() == Rest::leaders_repeat) {
-      text = count_of(rest.servers) > 1
-                 ? concat("No ", role, " lasts: ", phrases_.list(rest.servers),
-                          " keep taking over or starting ", phrases_.election_word, "s.")
-                 : concat(phrases_.list(rest.servers), " keeps losing its place as ", role,
-                          ", and winning it back.");
+  void at_rest(const Phrases& phrases, const Milestone& rest, const char* stall_rule) {
+    using namespace claims;
+    const bool lacks_quorum = missing_quorum(), is_passing = rest.rest() == Rest::leaders_repeat;
+    if (is_passing) {
+      said_ = {};
+      said_.say(count_of(rest.servers) > 1 ? kNoLeaderLasts : kKeepsComingBack, {.servers = rest.servers});
     } else if (standing_.leader != 0) {
-      text = concat(phrases_.name(standing_.leader), " is the ", role,
-                    standing_.followers == 0
-                        ? ""
-                        : ", and " + phrases_.subject(standing_.followers, "follows it", "follow it"),
-                    ".");
+      said_.say(kLeads, {standing_.leader});
+      if (standing_.followers != 0)
+        said_.add(Join::and_clause, kFollowIt, {.server = standing_.leader, .servers = standing_.followers});
     } else if (!lacks_quorum) {
-      text = concat("No ", role, " can ", phrases_.words.decide, " anything, although the links would let ",
-                    phrases_.list(connected_servers(network_)), " reach a ",
-                    Phrases::quorum_word(facts_, first_of(connected_servers(network_)), QuorumUse::accepting),
-                    ".");
-      if (const ServerSet outdated = network_.outdated() & standing_.members & ~standing_.joining)
-        append_sentences(text,
-                         phrases_.subject(outdated, "has", "have") + " missed the latest reconfiguration.");
+      const ServerSet connected = connected_servers(network_);
+      const bool is_flexible =
+          quorum_size(facts_, first_of(connected), QuorumUse::accepting).claims().front().kind ==
+          &kAcceptingSize;
+      said_.say(kNoLeaderDecides)
+          .add(Join::although, is_flexible ? kLinksAllowQuorum : kLinksAllowMajority, {.servers = connected});
+      say_of(network_.outdated() & standing_.members & ~standing_.joining, kMissedChange);
     }
-    if (rest.rest() != Rest::leaders_repeat && standing_.old_leaders != 0)
-      append_sentences(text, old_leaders());
-    if (rest.rest() == Rest::elections_repeat)
-      append_sentences(text, concat(phrases_.subject(rest.servers, "keeps", "keep"), " starting ",
-                                    phrases_.election_word, "s that fail."));
-    append_sentences(text, stall_rule);
+    if (!is_passing) old_leaders(phrases);
+    if (rest.rest() == Rest::elections_repeat) say_of(rest.servers, kElectionsFail);
+    said_.quote(kStallRule, stall_rule);
     if (const TrialPace pace = trial_pace(world_); pace.is_unreliable())
-      append_sentences(text, pace.loses ? "The network keeps losing messages at random."
-                                        : "A link keeps failing and recovering.");
-    if (standing_.failed != 0)
-      append_sentences(text, phrases_.subject(standing_.failed, "has", "have") + " failed an assertion.");
-    if (!lacks_quorum) append_sentences(text, absentees(rest.rest() == Rest::leaders_repeat));
-    append_sentences(text, waiting_entries());
-    append_sentences(text, unknown_decisions());
-    append_sentences(text, membership());
-    append_sentences(text, clients());
-    return text;
+      said_.say(pace.loses ? kLossyNetwork : kFlappingLink);
+    say_of(standing_.failed, kFailedAssertion);
+    if (!lacks_quorum) absentees(is_passing);
+    waiting_entries();
+    unknown_decisions();
+    membership();
+    clients();
   }
 
  private:
-  [[nodiscard]] std::string old_leaders() const {
-    const ProtocolWords& words = phrases_.words;
-    std::string text = concat(phrases_.subject(standing_.old_leaders, "still believes that it leads",
-                                               "still believe that they lead"),
-                              ", but can ", words.decide, " nothing");
-    if (standing_.leader == 0) return text + ".";
-    text = concat(text, ": no message has told ", count_of(standing_.old_leaders) == 1 ? "it" : "them",
-                  " of ", words.epoch, " ",
-                  ballot_name(phrases_.names, facts_.server(standing_.leader).facts.leads), ".");
-    if ((network_.peers_of(first_of(standing_.old_leaders)) & standing_.followers) != 0)
-      append_sentences(text, phrases_.old_leader_rule);
-    return text;
+  void say_of(ServerSet servers, const ClaimKind& kind, ServerId server = 0) {
+    if (servers != 0) said_.say(kind, {.server = server, .servers = servers});
+  }
+
+  void old_leaders(const Phrases& phrases) {
+    const ServerSet servers = standing_.old_leaders;
+    if (servers == 0) return;
+    said_.say(claims::kBelieveTheyLead, {.servers = servers})
+        .add(Join::but, claims::kDecideNothing, {.servers = servers});
+    if (standing_.leader == 0) return;
+    said_.add(Join::colon, claims::kNotToldOfEpoch,
+              {.servers = servers, .epoch = facts_.server(standing_.leader).facts.leads});
+    if ((network_.peers_of(first_of(servers)) & standing_.followers) != 0)
+      said_.quote(claims::kRule, phrases.old_leader_rule);
   }
 
   [[nodiscard]] bool has_only_earlier_entries(ServerId leader) const {
@@ -156,128 +146,161 @@ class StandingWriter {
   }
 
   /// A leader that has committed nothing yet may not know how far an earlier one has come.
-  [[nodiscard]] std::string unknown_decisions() const {
+  void unknown_decisions() {
     const ServerFacts leader = facts_.server(standing_.leader);
-    if (standing_.leader == 0 || !has_only_earlier_entries(standing_.leader)) return "";
+    if (standing_.leader == 0 || !has_only_earlier_entries(standing_.leader)) return;
+    LogIndex decided = 0;
     for (const ServerId id : servers_in(network_.running()))
-      if (const LogIndex decided = facts_.server(id).facts.decided; decided > leader.facts.decided)
-        return concat(phrases_.name(leader.id), " will learn that index ", decided, " is ",
-                      phrases_.words.final, " only with an entry of its own ", phrases_.words.epoch, ".");
-    return "";
+      decided = std::max(decided, facts_.server(id).facts.decided);
+    if (decided > leader.facts.decided)
+      said_.say(claims::kWillLearn, {.server = leader.id, .index = decided});
   }
 
   /// Says which members are not with the leader, and why.
-  [[nodiscard]] std::string absentees(bool is_passing) const {
+  void absentees(bool is_passing) {
     const ServerId leader = standing_.leader;
     ServerSet absent = standing_.members & ~standing_.followers & ~server_bit(leader);
     if (leader == 0) absent &= standing_.down | standing_.paused | standing_.full;
-    std::string text =
-        phrases_.why_unreached(world_, leader != 0 ? leader : first_of(standing_.full), absent);
-    if (const ServerSet full = standing_.full & (standing_.followers | server_bit(leader)))
-      append_sentences(text, phrases_.subject(full, "has a full disk.", "have full disks."));
+    said_.add(why_unreached(world_, leader != 0 ? leader : first_of(standing_.full), absent));
+    say_of(standing_.full & (standing_.followers | server_bit(leader)), claims::kDiskFull);
     absent &= ~standing_.joining & ~standing_.old_leaders & ~standing_.failed;
-    if (absent != 0 && !is_passing)
-      append_sentences(
-          text, concat(phrases_.subject(absent, "does", "do"), " not follow ", phrases_.name(leader), "."));
-    return text;
+    if (!is_passing) say_of(absent, claims::kDoNotFollow, leader);
   }
 
-  [[nodiscard]] std::string why_waiting(const WaitingEntry& entry) const {
-    const ProtocolWords& words = phrases_.words;
+  void why_waiting(const WaitingEntry& entry) {
+    using namespace claims;
     const ServerId leader = standing_.leader;
-    const std::string proposer = phrases_.name(entry.proposer), holders = phrases_.list(entry.holders);
-    if (entry.is_decided) return concat(" is ", words.final, ", but ", proposer, " has not learned that.");
-    if (entry.holders == 0) return concat(" waits at ", proposer, ", and is in no log.");
-    if (entry.decided_at != 0 && entry.decided_at != entry.index)
-      return concat(" is ", words.final, " at index ", entry.decided_at, ", and an old copy remains on ",
-                    holders, " at index ", entry.index, ".");
-    if (entry.decided_at != 0 && !entry.is_displaced)
-      return concat(" was ", words.final, " earlier, and is on ", holders,
-                    ", but a restart has made the servers forget that.",
-                    leader != 0 && has_only_earlier_entries(leader)
-                        ? concat(" ", phrases_.name(leader), " will learn it again with an entry of its own ",
-                                 words.epoch, ".")
-                        : "");
-    if (entry.is_displaced)
-      return concat(" remains only on ", holders, ": another entry is ", words.final, " at index ",
-                    entry.index, ".");
-    const std::string waits = count_of(entry.holders) == 1 ? concat(" waits in ", holders, "'s log")
-                                                           : " waits in the logs of " + holders;
-    if (leader == 0) return waits + ".";
-    if (!contains(entry.holders, leader))
-      return concat(waits, ", but ", phrases_.name(leader), "'s log lacks it.",
-                    (entry.holders & standing_.followers) != 0
-                        ? " A follower keeps such an entry until the leader sends one that conflicts with it."
-                        : "");
-    if (has_only_earlier_entries(leader))
-      return concat(" is on ", holders, ", but is from an earlier ", words.epoch, ", so ",
-                    phrases_.name(leader), " may ", words.decide, " it only together with a new entry.");
-    return concat(" is on ", holders, ", but is not ", words.final, " yet.");
-  }
-
-  [[nodiscard]] std::string waiting_entries() const {
-    constexpr size_t kMaxExplained = 2, kMaxNamed = 12;
-    const std::vector<WaitingEntry>& waiting = standing_.waiting;
-    std::string text;
-    std::vector<std::string> others;
-    for (size_t i = 0; i < std::min(waiting.size(), kMaxNamed); ++i) {
-      if (i < kMaxExplained)
-        append_sentences(text, phrases_.entry(waiting[i].name, true) + why_waiting(waiting[i]));
-      else if (waiting[i].decided_at == 0)
-        others.push_back(phrases_.entry(waiting[i].name));
+    const auto say = [&](const ClaimKind& kind, ServerId server, Join join = Join::sentence) {
+      said_
+          .add(join, kind,
+               {.server = server, .servers = entry.holders, .index = entry.index, .count = entry.decided_at})
+          .about(entry.name);
+    };
+    if (entry.is_decided) return say(kDecidedUnnoticed, entry.proposer);
+    if (entry.holders == 0) return say(kWaitsOutsideLogs, entry.proposer);
+    if (entry.decided_at != 0 && entry.decided_at != entry.index) return say(kOldCopy, 0);
+    if (entry.is_displaced) return say(kDisplaced, 0);
+    if (entry.decided_at != 0) {
+      say(kDecisionForgotten, 0);
+      if (leader != 0 && has_only_earlier_entries(leader)) say(kWillLearnAgain, leader);
+      return;
     }
-    if (waiting.size() > kMaxNamed) others.push_back(concat(waiting.size() - kMaxNamed, " more"));
-    if (!others.empty()) append_sentences(text, concat("Also waiting: ", list_in_words(others), "."));
-    return text;
+    if (leader != 0 && contains(entry.holders, leader))
+      return say(has_only_earlier_entries(leader) ? kFromEarlierEpoch : kUndecided, leader);
+    say(count_of(entry.holders) == 1 ? kWaitsInLog : kWaitsInLogs, 0);
+    if (leader == 0) return;
+    say(kLeaderLacksIt, leader, Join::but);
+    if ((entry.holders & standing_.followers) != 0)
+      said_.quote(kRule, "A follower keeps such an entry until the leader sends one that conflicts with it.");
   }
 
-  [[nodiscard]] std::string membership() const {
-    std::string text;
+  void waiting_entries() {
+    constexpr size_t kMaxExplained = 2, kMaxNamed = 10;
+    std::vector<const WaitingEntry*> others;
+    for (size_t i = 0; i < standing_.waiting.size(); ++i) {
+      const WaitingEntry& entry = standing_.waiting[i];
+      if (i < kMaxExplained)
+        why_waiting(entry);
+      else if (entry.decided_at == 0 || entry.is_decided)
+        others.push_back(&entry);
+    }
+    const size_t named = std::min(others.size(), kMaxNamed), items = named + (others.size() > named ? 1 : 0);
+    for (size_t i = 0; i < named; ++i)
+      said_.add(list_join(i, items, Join::sentence), i == 0 ? claims::kAlsoWaiting : claims::kWaitingToo)
+          .about(others[i]->name);
+    if (items > named) said_.add(Join::and_item, claims::kMoreWaiting, {.count = others.size() - named});
+  }
+
+  void membership() {
+    using namespace claims;
     const bool has_entry =
         std::any_of(standing_.waiting.begin(), standing_.waiting.end(),
                     [](const WaitingEntry& one) { return one.name.kind == EntryName::Kind::change; });
-    for (const ServerId id : servers_in(network_.running() | standing_.paused))
-      if (const ServerSet wanted = facts_.server(id).aims.wants; wanted != 0 && !has_entry && text.empty())
-        text =
-            concat("The membership change to ", phrases_.list(wanted), " waits at ", phrases_.name(id), ".");
-    if (standing_.joining != 0 && world_.traits().keeps_disks)
-      append_sentences(text, phrases_.list(standing_.joining) + " cannot vote yet.");
-    else if (standing_.joining != 0)
-      append_sentences(
-          text,
-          concat(phrases_.subject(standing_.joining, "has lost its", "have lost their"),
-                 " state, and can recover it only from a majority of replicas that still have theirs."));
-    if (standing_.removed != 0)
-      append_sentences(
-          text, phrases_.subject(standing_.removed, "is no longer a member.", "are no longer members."));
-    return text;
+    for (const ServerId id : servers_in(has_entry ? 0 : network_.running() | standing_.paused)) {
+      const ServerSet wanted = facts_.server(id).aims.wants;
+      say_of(wanted, kChangeWaits, id);
+      if (wanted != 0) break;
+    }
+    say_of(standing_.joining, world_.traits().keeps_disks ? kCannotVoteYet : kAwaitRecovery);
+    say_of(standing_.removed, kRemoved);
+    if (const ServerSet unaware = unaware_of_removal(facts_, standing_))
+      said_.say(kRemoved, {.servers = unaware})
+          .add(Join::but, kUnawareOfRemoval, {.servers = unaware})
+          .say(kShouldBeStopped, {.servers = unaware});
   }
 
-  [[nodiscard]] std::string clients() const {
-    if (!has_active_client(world_)) return "";
-    for (const World::Client& client : world_.clients())
-      if (client.waiting() && client.open.front().command.attempt > 0 && standing_.leader != 0)
-        return concat("Client k", client.open.front().command.client, " has resent ",
-                      client.open.front().command.label(), ", and still waits for an answer.");
-    return standing_.leader != 0 ? "The clients keep sending commands." : "The clients get no answers.";
+  void clients() {
+    if (!has_active_client(world_)) return;
+    for (const World::Client& client : world_.clients()) {
+      if (!client.waiting() || client.open.front().command.attempt == 0 || standing_.leader == 0) continue;
+      const Command& command = client.open.front().command;
+      said_.say(claims::kStillWaits, {.count = command.client}).about(name_of_command(command));
+      return;
+    }
+    said_.say(standing_.leader != 0 ? claims::kClientsContinue : claims::kClientsUnanswered);
   }
 
-  const Phrases& phrases_;
   const ClusterFacts& facts_;
   const World& world_;
   const ClusterStanding& standing_;
   const Connectivity& network_;
+  Sentences said_;
 };
 
 }  // namespace
 
-std::string describe_fault(const Phrases& phrases, const ClusterFacts& facts, ServerId leader) {
+Sentences quorum_size(const ClusterFacts& facts, ServerId id, QuorumUse use) {
+  using namespace claims;
+  const Configuration newest = facts.newest_configuration(id);
+  const QuorumSizes sizes = facts.quorums(id, newest.id, newest.members);
+  const uint32_t count = use == QuorumUse::electing ? sizes.read : sizes.write;
+  Sentences said;
+  said.say(newest.outgoing != 0                   ? kJointQuorum
+           : count == majority_of(newest.members) ? kMajoritySize
+           : use == QuorumUse::electing           ? kElectingSize
+                                                  : kAcceptingSize,
+           {.server = id, .servers = newest.members, .others = newest.outgoing, .count = count});
+  return said;
+}
+
+Sentences why_unreached(const World& world, ServerId from, ServerSet& servers) {
+  using namespace claims;
+  const auto obstacle_of = [&](const World::Host& host) -> const ClaimKind* {
+    if (host.status != ServerStatus::up) return host.status == ServerStatus::down ? &kDown : &kPaused;
+    if (host.id != from && !link_works(world, from, host.id, Flapping::as_now)) return &kLinksCut;
+    if (host.id != from && !link_works(world, host.id, from, Flapping::as_now)) return &kCannotHear;
+    return host.disk.state() == DiskState::full ? &kDiskFull : nullptr;
+  };
+  Sentences said;
+  for (const ClaimKind* kind : {&kDown, &kPaused, &kLinksCut, &kCannotHear, &kDiskFull}) {
+    ServerSet found = 0;
+    for (const ServerId id : servers_in(servers))
+      if (world.host(id) != nullptr && obstacle_of(*world.host(id)) == kind) found |= server_bit(id);
+    if (found != 0) said.say(*kind, {.server = from, .servers = found});
+    servers &= ~found;
+  }
+  return said;
+}
+
+ServerSet unaware_of_removal(const ClusterFacts& facts, const ClusterStanding& standing) {
+  const std::optional<SettledConfiguration> settled = settled_configuration(*facts.world());
+  if (!settled) return 0;
+  const Configuration& newest = settled->configuration;
+  ServerSet unaware = 0;
+  for (const ServerId id : servers_in(standing.network.outdated() & ~standing.members & ~standing.removed &
+                                      ~(newest.members | newest.outgoing | newest.learners)))
+    if (const Configuration own = facts.newest_configuration(id); contains(own.members | own.outgoing, id))
+      unaware |= server_bit(id);
+  return unaware;
+}
+
+Sentences describe_fault(const ClusterFacts& facts, ServerId leader) {
   const ClusterStanding standing(facts);
-  const StandingWriter writer(phrases, facts, standing);
-  if (std::string text = writer.missing_quorum(); !text.empty() || leader == 0) return text;
-  if (standing.network.is_running(leader)) return writer.leader_reach(leader);
-  return concat(phrases.name(leader), " was the ", phrases.words.leader,
-                ". The others are not told, and notice only that they no longer hear from it.");
+  StandingWriter writer(facts, standing);
+  if (writer.missing_quorum() || leader == 0) return writer.take();
+  if (!standing.network.is_running(leader)) return Sentences().say(claims::kWasLeader, {leader});
+  writer.leader_reach(leader);
+  return writer.take();
 }
 
 bool needs_stall_rule(const ClusterStanding& standing, const Milestone& rest) {
@@ -286,17 +309,20 @@ bool needs_stall_rule(const ClusterStanding& standing, const Milestone& rest) {
           connected_servers(standing.network) != 0);
 }
 
-const char* rest_headline(const World& world, const Milestone& rest) {
-  if (rest.rest() == Rest::run_ends) return "The run has reached its limit, and has not come to rest.";
-  if (rest.rest() != Rest::settled) return "From here on, the same thing happens again and again.";
-  if (trial_pace(world).is_unreliable()) return "Nothing new happens for a long time.";
-  return has_active_client(world) ? "Nothing new happens until you act."
-                                  : "Nothing more happens until you act.";
+Sentences rest_headline(const World& world, const Milestone& rest) {
+  using namespace claims;
+  return Sentences().say(rest.rest() == Rest::run_ends       ? kLimitReached
+                         : rest.rest() != Rest::settled      ? kRepeats
+                         : trial_pace(world).is_unreliable() ? kNothingNewForLong
+                         : has_active_client(world)          ? kNothingNew
+                                                             : kNothingMore);
 }
 
-std::string describe_rest(const Phrases& phrases, const ClusterFacts& facts, const ClusterStanding& standing,
-                          const Milestone& rest, const std::string& stall_rule) {
-  return StandingWriter(phrases, facts, standing).at_rest(rest, stall_rule);
+Sentences describe_rest(const Phrases& phrases, const ClusterFacts& facts, const ClusterStanding& standing,
+                        const Milestone& rest, const char* stall_rule) {
+  StandingWriter writer(facts, standing);
+  writer.at_rest(phrases, rest, stall_rule);
+  return writer.take();
 }
 
 }  // namespace paxoscope

@@ -4,20 +4,27 @@
 #include <string>
 
 #include "analysis/story/cluster_standing.h"
-#include "analysis/story/phrases.h"
-#include "analysis/subjects/milestone.h"
+#include "analysis/story/story_claim.h"
 
 namespace paxoscope {
 
+/// Says "a majority is 3", in the newest configuration that server `id` knows.
+Sentences quorum_size(const ClusterFacts& facts, ServerId id, QuorumUse use);
+/// Says which of `servers` are down, paused or cut off from `from`, and removes them from `servers`.
+Sentences why_unreached(const World& world, ServerId from, ServerSet& servers);
+
 /// Says what a fault leaves of the leader's quorum. `leader` led just before it, or is 0. The result is empty
 /// if the fault changes nothing about that.
-std::string describe_fault(const Phrases& phrases, const ClusterFacts& facts, ServerId leader);
+Sentences describe_fault(const ClusterFacts& facts, ServerId leader);
+
+/// Returns the running servers that a committed change has removed, and that still act as members.
+ServerSet unaware_of_removal(const ClusterFacts& facts, const ClusterStanding& standing);
 
 /// Returns whether describe_rest() cannot say by itself why the cluster makes no lasting progress.
 bool needs_stall_rule(const ClusterStanding& standing, const Milestone& rest);
-const char* rest_headline(const World& world, const Milestone& rest);
+Sentences rest_headline(const World& world, const Milestone& rest);
 /// Says who leads, who is out of reach, what still waits and what repeats. `stall_rule` may be empty.
-std::string describe_rest(const Phrases& phrases, const ClusterFacts& facts, const ClusterStanding& standing,
-                          const Milestone& rest, const std::string& stall_rule);
+Sentences describe_rest(const Phrases& phrases, const ClusterFacts& facts, const ClusterStanding& standing,
+                        const Milestone& rest, const char* stall_rule);
 
 }  // namespace paxoscope

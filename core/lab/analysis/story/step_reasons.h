@@ -2,10 +2,9 @@
 #pragma once
 
 #include <optional>
-#include <string>
 
-#include "analysis/story/phrases.h"
 #include "analysis/story/story.h"
+#include "analysis/story/story_claim.h"
 
 namespace paxoscope {
 
@@ -17,13 +16,13 @@ struct StepMoment {
   const EventView& event;
 };
 
-/// Returns nothing if the stage's own headline is right for this run.
-std::optional<std::string> particular_headline(const StepMoment& moment, const Milestone& milestone);
-/// Returns nothing if the stage's own reason is right for this run, and an empty text if there is no reason.
-std::optional<std::string> particular_reason(const StepMoment& moment, const Milestone& milestone);
+/// The result is empty if the stage's own headline is right for this run.
+Sentences particular_headline(const StepMoment& moment, const Milestone& milestone);
+/// Returns nothing if the stage's own reason is right for this run, and no sentences if there is no reason.
+std::optional<Sentences> particular_reason(const StepMoment& moment, const Milestone& milestone);
 /// Returns what this run adds to the stage's own reason. It is mostly empty.
-std::string reason_addition(const StepMoment& moment, const Milestone& milestone);
-/// Returns the verb of a fault that has struck several servers, or null.
-const char* plural_fault(const Milestone& milestone);
+Sentences reason_addition(const StepMoment& moment, const Milestone& milestone);
+/// Returns the claim for a fault that has struck several servers, or null.
+const ClaimKind* plural_fault(const Milestone& milestone);
 
 }  // namespace paxoscope

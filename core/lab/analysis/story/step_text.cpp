@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "analysis/availability/progress_check.h"
-#include "analysis/story/request_text.h"
+#include "analysis/story/claim_kinds.h"
 #include "analysis/story/standing_text.h"
 #include "analysis/story/step_reasons.h"
 #include "analysis/subjects/adoption.h"
@@ -18,104 +18,65 @@
 namespace paxoscope {
 namespace {
 
-/// Fills in the placeholders of a stage's texts.
-struct StageFiller {
-  const Phrases& phrases;
-  const SubjectCatalogue& catalogue;
+/// Turns each sentence of a stage's text into its claims.
+struct StageReader {
   const Milestone& milestone;
-  const EventView* event = nullptr;  ///< Null for a label.
+  const EventView& event;
   std::span<const ComparedLog> logs = {};
 
-  [[nodiscard]] std::string fill(std::string_view text) const {
-    std::string filled;
-    while (!text.empty()) {
-      filled += take_until(text, '{');
-      if (text.empty()) break;
-      const std::string piece = value(take_until(text, '}'), filled.empty() || filled.ends_with(". "));
-      if (piece.empty()) take_prefix(text, " ");
-      filled += piece;
-    }
-    return std::string(trim_spaces(filled));
-  }
+  [[nodiscard]] Sentences headline(std::string_view text) const { return read(text, claims::kMilestone); }
+  [[nodiscard]] Sentences reason(std::string_view text) const { return read(text, claims::kConsequence); }
 
  private:
-  /// A recording's titles have no full stop.
-  [[nodiscard]] std::string title() const {
-    if (event == nullptr || event->title.empty()) return "";
-    return event->title.ends_with('.') ? event->title : event->title + ".";
+  [[nodiscard]] Sentences read(std::string_view text, const ClaimKind& kind) const {
+    Sentences said;
+    for (; !text.empty(); take_prefix(text, " ")) {
+      if (take_prefix(text, "[")) {
+        said.quote(claims::kRule, take_until(text, ']'));
+      } else if (!read_report(text, said)) {
+        const std::string_view sentence = take_until(text, '.');
+        const size_t adoption = sentence.find(", and {adopts}");
+        said.state(kind, milestone, sentence.substr(0, adoption));
+        if (adoption != std::string_view::npos) add_adoption(said);
+      }
+    }
+    return said;
   }
 
-  [[nodiscard]] std::string cause() const {
-    if (event == nullptr) return "";
-    std::string text = count_of(milestone.servers) > 1 || event->reasons.empty() ? title() : "";
-    append_sentences(text, first_sentence_of(event->reasons));
-    return text;
+  /// Consumes a placeholder that stands for whole sentences. Returns false if `text` begins with none.
+  bool read_report(std::string_view& text, Sentences& said) const {
+    using namespace claims;
+    if (take_prefix(text, "{event}")) {
+      said.quote(kReport, event.title);
+    } else if (take_prefix(text, "{reasons}")) {
+      said.quote(kReport, event.reasons);
+    } else if (take_prefix(text, "{cause}")) {
+      if (count_of(milestone.servers) > 1 || event.reasons.empty()) said.quote(kReport, event.title);
+      said.quote(kReport, first_sentence_of(event.reasons));
+    } else if (logs.size() > 1 && logs.front().epoch == logs.back().epoch &&
+               logs.front().length == logs.back().length && take_prefix(text, "{comparison}")) {
+      said.say(kSameLogs, {.server = milestone.server, .count = logs.size()});
+    } else if (take_prefix(text, "{why}") || take_prefix(text, "{comparison}")) {
+      said.quote(kReport, first_sentence_of(event.reasons));
+    } else {
+      return false;
+    }
+    return true;
   }
 
-  [[nodiscard]] std::string comparison() const {
-    if (logs.size() < 2 || logs.front().epoch != logs.back().epoch ||
-        logs.front().length != logs.back().length)
-      return value("why", true);
-    return concat("The ", logs.size(), " logs that it has compared are the same.");
-  }
-
-  [[nodiscard]] std::string adoption() const {
-    if (logs.empty()) return "adopts a log";
-    const bool is_own = logs.front().server == milestone.server;
-    std::string choice =
-        is_own ? "keeps its own log" : concat("adopts ", phrases.name(logs.front().server), "'s log");
-    const ComparedLog* longer = nullptr;
+  void add_adoption(Sentences& said) const {
+    using namespace claims;
+    const ServerId leader = milestone.server, donor = logs.empty() ? 0 : logs.front().server;
+    said.add(Join::and_clause,
+             donor == 0        ? kAdoptsSomeLog
+             : donor == leader ? kKeepsOwnLog
+                               : kAdoptsLog,
+             {leader, donor});
+    ServerId longer = 0;
     for (const ComparedLog& log : logs)
-      if (log.length > logs.front().length && (longer == nullptr || log.server == milestone.server))
-        longer = &log;
-    if (longer == nullptr) return choice;
-    return concat(choice, ", although ",
-                  longer->server == milestone.server ? "its own" : phrases.name(longer->server) + "'s",
-                  " is longer");
-  }
-
-  [[nodiscard]] std::string value(std::string_view key, bool begins_sentence) const {
-    if (key == "s") return phrases.name(milestone.server);
-    if (key == "o") return phrases.name(milestone.other);
-    if (key == "set") return phrases.list(milestone.servers);
-    if (key == "b") return ballot_name(phrases.names, milestone.epoch);
-    if (key == "i") return concat(milestone.index());
-    if (key == "n") return concat(milestone.as<MarkDetail>().low_water_mark);
-    if (key == "c")
-      return concat(milestone.stage == Stage::leader_established
-                        ? milestone.epoch.configuration
-                        : milestone.as<MembersDetail>().configuration);
-    if (key == "k") return client_label(milestone.as<RequestDetail>().event);
-    if (key == "m") {
-      const std::string_view type = milestone.as<ArrivalDetail>().message.type;
-      return type.empty() ? "heartbeat" : std::string(type);
-    }
-    if (key == "yields")
-      return milestone.as<StepDownDetail>().has_led ? "steps down" : "gives up its bid to lead";
-    if (key == "lost") return milestone.as<LossDetail>().is_replaced ? "overwritten" : "deleted";
-    if (key == "e") {
-      const auto* loss = milestone.find<LossDetail>();
-      return phrases.entry(milestone.entry(), begins_sentence,
-                           loss != nullptr && loss->has_successor ? "earlier " : "");
-    }
-    if (key == "proposal")
-      return (milestone.entry().kind == EntryName::Kind::change ? "" : "the proposal ") +
-             phrases.entry(milestone.entry());
-    if (key == "comparison") return comparison();
-    if (key == "adopts") return adoption();
-    if (key == "event") return title();
-    if (key == "why") return event != nullptr ? first_sentence_of(event->reasons) : "";
-    if (key == "cause") return cause();
-    if (key == "election") return phrases.election_word;
-    if (key == "reasons") return event != nullptr ? event->reasons : "";
-    if (key == "leader") return phrases.words.leader;
-    if (key == "epoch") return phrases.words.epoch;
-    if (key == "decide") return phrases.words.decide;
-    if (key == "final") return phrases.words.final;
-    if (key == "chosen") return catalogue.chosen_word;
-    const std::string_view singular = take_until(key, '|');
-    PAXO_ASSERT(!key.empty());
-    return std::string(count_of(milestone.servers) == 1 ? singular : key);
+      if (log.length > logs.front().length && (longer == 0 || log.server == leader)) longer = log.server;
+    if (longer != 0)
+      said.add(Join::although, longer == leader ? kOwnLogIsLonger : kLogIsLonger, {longer, donor});
   }
 };
 
@@ -126,46 +87,51 @@ const StageText& text_of(const SubjectCatalogue& catalogue, const Milestone& mil
                      view && belongs_to(catalogue, milestone, *view) ? view : std::nullopt);
 }
 
+Sentences headline_of(const StepMoment& moment, const StageReader& reader, const StageText& text) {
+  Sentences particular = particular_headline(moment, reader.milestone);
+  return particular.empty() ? reader.headline(text.headline) : particular;
+}
+
 /// Returns a sentence about a milestone in a step that another one leads; empty if that would say nothing
 /// new.
-std::string aside_sentence(const StageFiller& filler, const Milestone& leading, const StepMoment& moment,
-                           std::optional<Subject> view) {
-  const Milestone& milestone = filler.milestone;
+Sentences aside_sentence(const StepMoment& moment, const StageReader& reader, const Milestone& leading,
+                         std::optional<Subject> view) {
+  const Milestone& milestone = reader.milestone;
   const Stage stage = milestone.stage;
   const bool is_same_entry = leading.entry() == milestone.entry();
   if (!is_told_aside(stage) || (stage == Stage::decided && is_same_entry && leading.stage != Stage::chosen) ||
       (stage == Stage::appended && is_same_entry && leading.stage == Stage::proposed && view))
-    return "";
+    return {};
+  const ClaimValues values{.server = milestone.server, .index = milestone.index()};
   if (stage == Stage::entry_overwritten && !moment.facts.server(milestone.server).is_running)
-    return filler.fill("{s} loses {e}, which is not on its disk.");
-  if (stage == Stage::future_resolved && is_same_entry) return filler.fill("{s}'s future resolves.");
-  const StageText& text = text_of(filler.catalogue, milestone, view);
+    return Sentences().say(claims::kLostInCrash, values).about(milestone.entry());
+  if (stage == Stage::future_resolved && is_same_entry)
+    return Sentences().say(claims::kFutureResolves, values).about(milestone.entry());
+  const StageText& text = text_of(moment.story.catalogue(), milestone, view);
   // A refusal's own reason begins with the refusal.
-  if (stage == Stage::support_refused) return filler.fill(text.reason);
-  return particular_headline(moment, milestone).value_or(filler.fill(text.headline));
-}
-
-std::string with_full_stop(const std::string& title) {
-  return title.empty() || title.find_last_of(".?!") + 1 == title.size() ? title : title + ".";
+  return stage == Stage::support_refused ? reader.reason(text.reason) : headline_of(moment, reader, text);
 }
 
 /// Returns the first title and the rest of what the script says at `event`.
-std::pair<std::string, std::string> remarks_at(uint64_t event, std::span<const LessonStep> narration) {
-  std::string title, text;
+std::pair<Sentences, Sentences> remarks_at(uint64_t event, std::span<const LessonStep> narration) {
+  Sentences title, text;
   for (const LessonStep& step : narration) {
     if (!step.reached || step.event != event) continue;
-    append_sentences(title.empty() ? title : text, with_full_stop(without_marks(step.title)));
-    append_sentences(text, without_marks(step.text));
+    (title.empty() ? title : text).quote(claims::kScript, without_marks(step.title));
+    text.quote(claims::kScript, without_marks(step.text));
   }
   return {title, text};
 }
 
-ToldStep tell_rest(const Phrases& phrases, const ClusterFacts& facts, const Story& story,
-                   const Milestone& rest, const StepSetting& setting) {
+StepClaims claims_of_rest(const StepMoment& moment, const Milestone& rest, const StepSetting& setting) {
+  const ClusterFacts& facts = moment.facts;
   if (facts.world() == nullptr)
-    return {"The recording ends here.", state_headline(setting.seen), "", Subject::logs};
+    return {Sentences().say(claims::kRecordingEnds),
+            Sentences().quote(claims::kReport, state_headline(setting.seen)),
+            {},
+            Subject::logs};
   ClusterStanding standing(facts);
-  for (const StoryStep& step : story.steps())
+  for (const StoryStep& step : moment.story.steps())
     for (const Milestone& milestone : step.milestones)
       if (milestone.stage == Stage::decided) standing.note_decision(milestone.entry(), milestone.index());
   const bool wants_rule = needs_stall_rule(standing, rest);
@@ -176,68 +142,87 @@ ToldStep tell_rest(const Phrases& phrases, const ClusterFacts& facts, const Stor
   if (!standing.waiting.empty())
     topic = {.stage = Stage::appended, .detail = EntryDetail{standing.waiting.front().name}};
   return {rest_headline(*facts.world(), rest),
-          describe_rest(phrases, facts, standing, rest,
+          describe_rest(moment.phrases, facts, standing, rest,
                         has_rule ? setting.progress->diagnosis.causes.front().rule->text : ""),
-          "", subject_of(story.catalogue(), topic), wants_rule && setting.progress == nullptr};
+          {},
+          subject_of(moment.story.catalogue(), topic),
+          wants_rule && setting.progress == nullptr};
+}
+
+/// `is_safe`: the protocol's rules hold in this run.
+StepClaims claims_of_event(const StepMoment& moment, const StoryStep& step, const Milestone& leading,
+                           const StepSetting& setting, bool is_safe) {
+  const ObservedRun& run = moment.story.run();
+  const SubjectCatalogue& catalogue = moment.story.catalogue();
+  const EventView& event = moment.event;
+  PAXO_ASSERT(run.event() == step.event);
+  std::vector<ComparedLog> logs;
+  if (const Milestone* established = step.find(Stage::leader_established))
+    logs =
+        compared_logs(run.timeline(), catalogue, *run.facts_at(run.event() - 1), moment.facts, *established);
+  const StageReader reader{leading, event, logs};
+  const StageText& text = text_of(catalogue, leading, setting.view);
+  const auto [title, remark] = remarks_at(step.event, setting.narration);
+  if (leading.stage == Stage::remark && !title.empty())
+    return {title,
+            event.heartbeat ? Sentences().quote(claims::kReport, state_headline(setting.seen))
+                            : reader.reason("{event} {why}"),
+            remark};
+  StepClaims said{headline_of(moment, reader, text), {}, title, subject_of(catalogue, leading)};
+  said.remark.add(remark);
+
+  // A stage's reason assumes that the protocol is safe, but the event's own reasons know which rules are
+  // disabled.
+  if (const std::optional<Sentences> reason = particular_reason(moment, leading);
+      reason && (is_safe || leading.find<LossDetail>() == nullptr)) {
+    said.reason = *reason;
+  } else if (leading.stage == Stage::stepped_down && moment.facts.world() != nullptr &&
+             step.milestones.size() == 1) {
+    said.headline = reader.headline("{event}");  // The title says why.
+    said.reason = reader.reason("{reasons}");
+  } else if (*text.reason != 0 && (is_safe || !is_worded_by_protocol(leading.stage))) {
+    said.reason = reader.reason(text.reason);
+  } else {
+    const bool is_title = said.headline.empty() || said.headline.claims().front().kind == &claims::kReport;
+    said.reason = reader.reason(is_title ? "{reasons}" : "{event} {why}");
+  }
+  said.reason.add(reason_addition(moment, leading));
+  for (const Milestone& milestone : step.milestones) {
+    if (&milestone == &leading || leading.stage == Stage::violation) continue;
+    said.reason.add(aside_sentence(moment, {milestone, event, logs}, leading, setting.view));
+    if (milestone.stage == Stage::campaign_failed || milestone.stage == Stage::entry_stuck)
+      said.reason.add(*particular_reason(moment, milestone));
+  }
+  return said;
 }
 
 }  // namespace
 
 Phrases phrases_of(const ObservedRun& run) {
   const SubjectCatalogue& catalogue = *run.protocol()->subjects;
-  return {run.names(), run.protocol()->words, catalogue.change_word, catalogue.election_word,
-          catalogue.old_leader_rule};
+  return {run.names(),           run.protocol()->words,    catalogue.change_word, catalogue.election_word,
+          catalogue.chosen_word, catalogue.old_leader_rule};
 }
 
-ToldStep tell_step(const Story& story, const StoryStep& step, const StepSetting& setting) {
-  const ObservedRun& run = story.run();
-  const SubjectCatalogue& catalogue = story.catalogue();
-  const Phrases phrases = phrases_of(run);
-  const EventView& event = setting.seen.event;
-  const std::unique_ptr<ClusterFacts> facts = run.facts_at(run.event());
-  const Milestone& leading = leading_milestone(catalogue, step, setting.view);
-  if (leading.stage == Stage::rest) return tell_rest(phrases, *facts, story, leading, setting);
-  PAXO_ASSERT(run.event() == step.event);
-
-  std::vector<ComparedLog> logs;
-  if (const Milestone* established = step.find(Stage::leader_established))
-    logs = compared_logs(run.timeline(), catalogue, *run.facts_at(run.event() - 1), *facts, *established);
-  const StageFiller filler{phrases, catalogue, leading, &event, logs};
-  const StageText& text = text_of(catalogue, leading, setting.view);
-  const auto [title, remark] = remarks_at(step.event, setting.narration);
-  if (leading.stage == Stage::remark && !title.empty())
-    return {title, event.heartbeat ? state_headline(setting.seen) : filler.fill("{event} {why}"), remark};
-  const StepMoment moment{story, phrases, *facts, event};
-  ToldStep told{particular_headline(moment, leading).value_or(filler.fill(text.headline)), "", title,
-                subject_of(catalogue, leading)};
-  append_sentences(told.remark, remark);
-  if (const char* verb = plural_fault(leading))
-    told.headline = concat("Servers ", phrases.list(leading.servers), verb, ".");
-
-  // A stage's reason assumes that the protocol is safe, but the event's own reasons know which rules are
-  // disabled.
+StepClaims claims_of_step(const Story& story, const StoryStep& step, const StepSetting& setting) {
+  const Phrases phrases = phrases_of(story.run());
+  const std::unique_ptr<ClusterFacts> facts = story.run().facts_at(story.run().event());
+  const StepMoment moment{story, phrases, *facts, setting.seen.event};
+  const Milestone& leading = leading_milestone(story.catalogue(), step, setting.view);
   const World* world = facts->world();
   const bool is_safe = !story.has_violation() &&
                        (world == nullptr || (world->switches() == SwitchSet() && world->marked() == 0));
-  if (const std::optional<std::string> reason = particular_reason(moment, leading);
-      reason &&
-      (is_safe || (leading.stage != Stage::entry_overwritten && leading.stage != Stage::entry_displaced)))
-    told.reason = *reason;
-  else if (leading.stage == Stage::stepped_down && world != nullptr && step.milestones.size() == 1)
-    told = {filler.fill("{event}"), event.reasons, told.remark, told.subject};  // The title says why.
-  else if (*text.reason != 0 && (is_safe || !is_worded_by_protocol(leading.stage)))
-    told.reason = filler.fill(text.reason);
-  else
-    told.reason = filler.fill(told.headline != filler.fill("{event}") ? "{event} {why}" : "{reasons}");
-  append_sentences(told.reason, reason_addition(moment, leading));
-  for (const Milestone& milestone : step.milestones) {
-    if (&milestone == &leading || leading.stage == Stage::violation) continue;
-    append_sentences(told.reason, aside_sentence({phrases, catalogue, milestone, &event, logs}, leading,
-                                                 moment, setting.view));
-    if (milestone.stage == Stage::campaign_failed || milestone.stage == Stage::entry_stuck)
-      append_sentences(told.reason, *particular_reason(moment, milestone));
-  }
-  return told;
+  StepClaims said = leading.stage == Stage::rest ? claims_of_rest(moment, leading, setting)
+                                                 : claims_of_event(moment, step, leading, setting, is_safe);
+  if (!is_safe) said.reason.remove(claims::kRule);
+  return said;
+}
+
+ToldStep tell_step(const Story& story, const StoryStep& step, const StepSetting& setting) {
+  const Phrases phrases = phrases_of(story.run());
+  const StepClaims said = claims_of_step(story, step, setting);
+  return {said.headline.text(phrases), said.reason.text(phrases), said.remark.text(phrases), said.subject,
+          said.wants_progress};
 }
 
 std::string step_label(const Story& story, const StoryStep& step, std::optional<Subject> view) {
@@ -253,8 +238,9 @@ std::string step_label(const Story& story, const StoryStep& step, std::optional<
       if (mark.event == step.event && mark.kind == MarkKind::narration) return mark.label;
   } else if (first.stage == Stage::rest && first.rest() != Rest::settled) {
     return first.rest() == Rest::run_ends ? "The end" : "It repeats";
-  } else if (const char* verb = plural_fault(first)) {
-    return phrases.list(first.servers) + verb;
+  } else if (const ClaimKind* fault = plural_fault(first)) {
+    const std::string words = claim_text(phrases, {{.servers = first.servers}, fault}, false);
+    return words.substr(words.find(' ') + 1);  // Without "servers".
   } else if (first.action() != nullptr && first.action()->kind == ActionKind::propose) {
     return concat("Propose ", first.action()->text, " at ", phrases.name(first.action()->a));
   } else if (first.action() != nullptr) {
@@ -270,8 +256,9 @@ std::string step_label(const Story& story, const StoryStep& step, std::optional<
     return as_label(run.beginning(step.event));
   }
   const Milestone& leading = leading_milestone(story.catalogue(), step, view);
-  return StageFiller{phrases, story.catalogue(), leading}.fill(
-      text_of(story.catalogue(), leading, view).label);
+  Sentences label;
+  label.state(claims::kMilestone, leading, text_of(story.catalogue(), leading, view).label);
+  return claim_text(phrases, label.claims().front(), true);
 }
 
 }  // namespace paxoscope

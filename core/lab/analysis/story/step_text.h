@@ -5,13 +5,23 @@
 #include <span>
 #include <string>
 
-#include "analysis/story/phrases.h"
 #include "analysis/story/story.h"
+#include "analysis/story/story_claim.h"
 
 namespace paxoscope {
 
 struct ProgressReport;  // analysis/availability/progress_check.h
 
+/// What is said of a step. Its claims refer to the story's milestones, and are valid as long as those are.
+struct StepClaims {
+  Sentences headline;
+  Sentences reason = {};
+  Sentences remark = {};
+  std::optional<Subject> subject = {};
+  bool wants_progress = false;
+};
+
+/// The same as text.
 struct ToldStep {
   std::string headline;
   std::string reason = {};
@@ -29,6 +39,7 @@ struct StepSetting {
   const ProgressReport* progress = nullptr;
 };
 
+StepClaims claims_of_step(const Story& story, const StoryStep& step, const StepSetting& setting);
 ToldStep tell_step(const Story& story, const StoryStep& step, const StepSetting& setting);
 /// Returns a few words for the strip of steps. The run must have been computed up to the step's event.
 std::string step_label(const Story& story, const StoryStep& step, std::optional<Subject> view = {});

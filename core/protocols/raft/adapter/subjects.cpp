@@ -11,7 +11,7 @@ constexpr StageText kCandidate = {Stage::campaign, "{o} is a candidate",
                                   "{why} It increments its term, votes for itself and sends RequestVote."};
 constexpr StageText kPolls = {Stage::polled, "{set} {sends|send} PreVote",
                               "{set} {times|time} out, and {asks|ask} for pre-votes.",
-                              "{cause} A server increments its term only if a majority would vote for it."};
+                              "{cause} [A server increments its term only if a majority would vote for it.]"};
 constexpr StageText kRivals = {Stage::rival_campaigns, "{set} are candidates",
                                "{set} are candidates at the same time.",
                                "{event} Each has voted for itself, and no server votes twice in a term."};
@@ -21,10 +21,10 @@ constexpr StageText kFails = {Stage::campaign_failed, "{s} gets too few votes",
                               "{s} gets too few votes for term {b}."};
 constexpr StageText kVoted = {
     Stage::majority_joined, "A majority votes", "{set} {has|have} voted for {s} in term {b}.",
-    "Each server votes once per term, and only for a log that is at least as up-to-date as its own."};
+    "[Each server votes once per term, and only for a log that is at least as up-to-date as its own.]"};
 constexpr StageText kAnnounced = {Stage::leader_announced, "Followers learn of it",
                                   "{set} {knows|know} that {s} leads term {b}.",
-                                  "The leader's messages restart the followers' election timers."};
+                                  "[The leader's messages restart the followers' election timers.]"};
 
 constexpr StageText kElectionStages[] = {
     kPolls,
@@ -57,7 +57,7 @@ constexpr StageText kLogStages[] = {
     {Stage::appended, "{s} appends {e}", "{s} appends {e} at index {i}.",
      "The entry keeps the leader's term, and travels in AppendEntries."},
     {Stage::chosen, "A majority has {e}", "{set} {has|have} stored {e}.",
-     "No candidate that lacks it can win now. A leader knows that only from their replies."},
+     "No candidate that lacks it can win now. [A leader knows that only from the replies.]"},
     {Stage::decided, "{s} commits {e}", "{s} commits {e} at index {i}.",
      "A majority of matchIndex values has reached an entry of its own term."},
     {Stage::decided_everywhere, "Committed everywhere", "{set} {has|have} committed {e}.",
@@ -67,7 +67,8 @@ constexpr StageText kLogStages[] = {
 
 constexpr StageText kReconfigurationStages[] = {
     {Stage::learners_added, "Learners catch up", "{set} {becomes a learner|become learners}.",
-     "{s} sends {it|them} its log. A learner has no vote, so it cannot hold up commits while it catches up."},
+     "{s} sends {it|them} its log. [A learner has no vote, so it cannot hold up commits while it catches "
+     "up.]"},
     {Stage::change_appended, "Joint configuration", "{s} appends a joint configuration that leads to {set}.",
      "From now on, it needs a majority of the old voters and a majority of the new ones."},
     {Stage::change_chosen, "Both majorities have it", "{set} {has|have} the joint configuration.",
