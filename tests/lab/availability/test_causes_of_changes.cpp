@@ -2,9 +2,11 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <set>
 
 #include "analysis/causes/entry_journey.h"
 #include "analysis/causes/leader_text.h"
+#include "analysis/metrics/measured_run.h"
 #include "tests/lab/availability/faulty_runs.h"
 
 namespace paxoscope::test_causes_of_changes {
@@ -17,9 +19,15 @@ LeaderChangeText last_change(const Run& run) {
   return describe_leader_change(history, history.changes().size() - 1, false);
 }
 
+std::vector<JourneyStep> journey_of(const Run& run, ServerId server, LogIndex index) {
+  Account account(run.simulation());
+  account.catch_up();
+  return entry_journey(account, server, index);
+}
+
 std::string journey_text(const Run& run, ServerId server, LogIndex index) {
   std::string text;
-  for (const JourneyStep& step : entry_journey(run.simulation(), server, index))
+  for (const JourneyStep& step : journey_of(run, server, index))
     append_item(text, "; ", describe_journey_step(run.simulation(), step));
   return text;
 }
@@ -85,6 +93,27 @@ TEST_CASE("leader history: a restarted primary of an old view does not replace i
   CHECK(last_change(*run).supporters.starts_with("Elected by B"));
 }
 
+TEST_CASE("leader history: a gap counts whatever ends it, and an action in the past takes it back") {
+  const auto run = after("multipaxos", {"crash C", "crash D"});
+  const uint64_t before = run->event();
+  const TimeUs crash_us = run->now_us();
+  faulty_runs::play(*run, {"crash E", "+50ms", "restart E"});
+  const TimeUs down_us = run->now_us() - crash_us;
+  faulty_runs::play(*run, {"+1s"});
+  LeaderHistory history(run->simulation());
+  const size_t elections = history.changes().size();
+  CHECK(history.account().availability().gaps_until(run->now_us()).total_us == down_us);
+  run->seek(before);
+  faulty_runs::play(*run, {"restart C", "+1s"});
+  CHECK(history.changes().size() == elections);
+  CHECK(history.account().availability().gaps_until(run->now_us()).count == 0);
+}
+
+TEST_CASE("journey: an entry that a server has lost and got again came with the later message") {
+  const auto run = after("vr-diskless", {"+1s", "crash C", "restart C", "+1s"});
+  CHECK(journey_text(*run, 3, 1).find("Recovery reply") != std::string::npos);
+}
+
 TEST_CASE("journey: a forwarded write is followed from its client to a follower's log") {
   const auto run = after("raft", {"propose C y=2", "+200ms"});
   CHECK(journey_text(*run, 2, 3)
@@ -100,12 +129,16 @@ void check_change(const Run& run, LeaderHistory& history, size_t position) {
   const RunState elected = run.simulation().state_at(change.elected_event);
   CHECK(elected.world.host(change.leader)->facts.leads == change.epoch);
   CHECK(change.cause_event <= change.elected_event);
-  for (const MarkRecord& mark : timeline.marks)
-    if (mark.kind == MarkKind::decided && mark.event < change.elected_event)
-      CHECK(mark.time_us <= change.elected_us - change.gap_us);
+  for (uint64_t event = 0; event < change.elected_event; ++event) {
+    const TimeUs time_us = timeline.event_times_us[event];
+    if (time_us < change.elected_us - change.gap_us || time_us == timeline.event_times_us[event + 1])
+      continue;
+    const World world = run.simulation().state_at(event).world;
+    CHECK(established_leader(world, Connectivity(world, Flapping::as_now)) == 0);
+    event += 20;
+  }
   if (position == 0) return;
-  // A VR primary that restarts from its disk resumes its view without any votes.
-  CHECK((count_of(change.supporters) >= 3 || change.epoch == history.changes()[position - 1].epoch));
+  CHECK(count_of(change.supporters) >= 3);
   const RunState fault = run.simulation().state_at(change.cause_event);
   if (change.cause == LeaderChange::Cause::leader_stopped)
     CHECK(fault.world.host(change.previous)->status != ServerStatus::up);
@@ -117,6 +150,28 @@ void check_change(const Run& run, LeaderHistory& history, size_t position) {
   for (const ServerId donor : servers_in(log.donors))
     CHECK(elected.world.host(donor)->storage().identity(log.length) ==
           elected.world.host(change.leader)->storage().identity(log.length));
+}
+
+/// The account skips most events when it looks at the links, and a measured run skips none.
+void check_account(const Run& run, LeaderHistory& history) {
+  const MeasuredInputs inputs(run);
+  MeasuredRun measured(inputs, run.now_us());
+  AvailabilityRecord record;
+  while (measured.advance(UINT64_MAX, &record)) {
+  }
+  const auto text_of = [&](const AvailabilityRecord& one) {
+    std::string text;
+    for (const DecidingSpan& span : one.spans_until(run.timeline().last_time_us - 1))
+      append_item(text, " ", span.from_us, ":", span.leader);
+    return text;
+  };
+  CHECK(text_of(history.account().availability()) == text_of(record));
+  std::set<std::pair<ServerId, Epoch>> drawn, listed;
+  for (const LeaderSpan& span : run.timeline().leaders)
+    if (span.has_followers) drawn.insert({span.server, span.epoch});
+  for (const LeaderChange& change : history.changes())
+    CHECK(listed.insert({change.leader, change.epoch}).second);
+  CHECK(listed == drawn);
 }
 
 void check_timeout(const Run& run, const TimeoutCause& cause, uint64_t event) {
@@ -145,7 +200,7 @@ void check_journey(const Run& run, ServerId server, LogIndex index) {
            state.world.host(id)->storage().facts().gone >= index;
   };
   uint64_t previous = 0;
-  for (const JourneyStep& step : entry_journey(run.simulation(), server, index)) {
+  for (const JourneyStep& step : journey_of(run, server, index)) {
     CHECK(step.event >= std::exchange(previous, step.event));
     if (step.kind != JourneyStep::Kind::received && step.kind != JourneyStep::Kind::appended) continue;
     CHECK((holds(step.server, step.event) && !holds(step.server, step.event - 1)));
@@ -161,12 +216,14 @@ TEST_CASE("causes: what is said about random runs is true") {
       CAPTURE(concat(protocol->info().id, ", seed ", seed));
       const auto run = faulty_runs::random_run(protocol->info(), seed);
       LeaderHistory history(run->simulation());
+      FaultHistory faults(run->simulation());
+      check_account(*run, history);
       for (size_t i = 0; i < history.changes().size(); ++i, ++changes) {
         check_change(*run, history, i);
         unknown += history.changes()[i].cause == LeaderChange::Cause::unknown ? 1 : 0;
       }
       for (uint64_t event = 1; event <= run->event(); event += 3)
-        if (const auto cause = history.faults().explain_timeout(event)) {
+        if (const auto cause = faults.explain_timeout(event)) {
           check_timeout(*run, *cause, event);
           ++timeouts;
         }

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/metrics/availability_record.h"
+#include "analysis/account/availability_record.h"
 #include "engine/run/run.h"
 #include "ui/kit/view.h"
 

@@ -1,7 +1,7 @@
 #include "analysis/causes/entry_journey.h"
 
 #include <algorithm>
-#include <functional>
+#include <optional>
 
 #include "base/text.h"
 #include "view/named_text.h"
@@ -12,32 +12,18 @@ namespace {
 /// A new leader adopts a log that any of this many latest messages to it may have carried.
 constexpr size_t kMaxCarriers = 4 * kMaxServers;
 
-using WorldCondition = std::function<bool(const World&)>;
-
-/// Returns an event up to `last` at which `holds` became true, or 0 if it may always have been. It must hold
-/// at `last`. Bisection replays little, and an entry is rarely removed from a log and then restored.
-uint64_t event_that_made_true(const Simulation& simulation, const WorldCondition& holds, uint64_t last) {
-  uint64_t first = 0;
-  while (first < last) {
-    const uint64_t middle = first + (last - first) / 2;
-    if (holds(simulation.state_at(middle).world))
-      last = middle;
-    else
-      first = middle + 1;
-  }
-  return last;
-}
-
+/// Reads what the account says about one entry.
 class JourneyTracer {
  public:
-  JourneyTracer(const Simulation& simulation, LogIndex index, uint64_t identity)
-      : simulation_(simulation), timeline_(simulation.timeline()), index_(index), identity_(identity) {}
+  JourneyTracer(const Account& account, LogIndex index, uint64_t identity)
+      : timeline_(account.run().timeline()), identity_(identity) {
+    for (const LogChange& change : account.log_changes())
+      if (change.first <= index && index <= change.last) changes_.push_back(change);
+  }
 
   /// Returns the step at which `server`, which holds the entry at event `last`, got it.
   [[nodiscard]] JourneyStep arrival_at(ServerId server, uint64_t last) const {
-    JourneyStep step{.server = server};
-    step.event = event_that_made_true(
-        simulation_, [&](const World& world) { return has_entry(world, server); }, last);
+    JourneyStep step{.server = server, .event = held_since(server, last).value_or(0)};
     if (step.event == 0) return step;
     const ArrowRecord* carrier = carrier_to(server, step.event);
     step.kind = carrier != nullptr ? JourneyStep::Kind::received : JourneyStep::Kind::appended;
@@ -46,49 +32,57 @@ class JourneyTracer {
     return step;
   }
 
+  /// Returns the last event up to `last` at which `server` learned that the index is decided, or 0.
+  [[nodiscard]] uint64_t decision_at(ServerId server, uint64_t last) const {
+    uint64_t event = 0;
+    for (const LogChange& change : changes_)
+      if (change.server == server && change.event <= last && change.kind == LogChange::Kind::decided)
+        event = change.event;
+    return event;
+  }
+
  private:
-  [[nodiscard]] bool has_entry(const World& world, ServerId server) const {
-    const World::Host* host = world.host(server);
-    if (host == nullptr) return false;
-    // A server that has compacted the entry can still pass it on, in a snapshot.
-    return host->storage().identity(index_) == identity_ || host->storage().facts().gone >= index_;
+  /// Returns nothing unless `server` holds the entry after `event`.
+  [[nodiscard]] std::optional<uint64_t> held_since(ServerId server, uint64_t event) const {
+    std::optional<uint64_t> since;
+    for (const LogChange& change : changes_) {
+      if (change.server != server || change.event > event || change.kind == LogChange::Kind::decided)
+        continue;
+      // A server that has compacted the entry can still pass it on, in a snapshot.
+      const bool holds = change.identity == identity_ || change.kind == LogChange::Kind::compacted;
+      since = holds ? std::optional(since.value_or(change.event)) : std::nullopt;
+    }
+    return since;
   }
 
   /// Returns the latest message that `server` had received by `event` from a server with the entry, or null.
   [[nodiscard]] const ArrowRecord* carrier_to(ServerId server, uint64_t event) const {
-    const RunState before = simulation_.state_at(event - 1);
-    const auto& hosts = before.world.hosts();
-    if (std::none_of(hosts.begin(), hosts.end(),
-                     [&](const World::Host& host) { return has_entry(before.world, host.id); }))
-      return nullptr;
-    for (size_t seen = 0; event > 0 && seen < kMaxCarriers; --event) {
+    for (size_t seen = 0; event > changes_.front().event && seen < kMaxCarriers; --event) {
       const ArrowRecord* message = timeline_.arrow(timeline_.origins[event].message_id);
       if (message == nullptr || message->to != server || message->fate != MessageFate::delivered ||
           message->end_event != event || message->family == MessageFamily::heartbeat)
         continue;
       ++seen;
-      if (message->from != server &&
-          has_entry(simulation_.state_at(message->sent_event).world, message->from))
-        return message;
+      if (message->from != server && held_since(message->from, message->sent_event)) return message;
     }
     return nullptr;
   }
 
-  const Simulation& simulation_;
   const Timeline& timeline_;
-  LogIndex index_;
   uint64_t identity_;
+  LogChanges changes_;
 };
 
 }  // namespace
 
-std::vector<JourneyStep> entry_journey(const Simulation& simulation, ServerId server, LogIndex index) {
+std::vector<JourneyStep> entry_journey(const Account& account, ServerId server, LogIndex index) {
+  const Simulation& simulation = *account.run().simulation();
   const World& world = simulation.state().world;
   const World::Host* host = world.host(server);
   const Command* command = host != nullptr ? host->storage().at(index) : nullptr;
   if (command == nullptr) return {};
   const Timeline& timeline = simulation.timeline();
-  const JourneyTracer tracer(simulation, index, host->storage().identity(index));
+  const JourneyTracer tracer(account, index, host->storage().identity(index));
   std::vector<JourneyStep> steps = {tracer.arrival_at(server, simulation.event())};
   while (steps.back().kind == JourneyStep::Kind::received)
     steps.push_back(
@@ -105,12 +99,8 @@ std::vector<JourneyStep> entry_journey(const Simulation& simulation, ServerId se
   }
   std::reverse(steps.begin(), steps.end());
 
-  const auto knows_decided = [&](const World& moment) {
-    return moment.host(server) != nullptr && moment.host(server)->storage().facts().decided >= index;
-  };
-  if (!knows_decided(world)) return steps;
-  const uint64_t event =
-      std::max(event_that_made_true(simulation, knows_decided, simulation.event()), steps.back().event);
+  if (host->storage().facts().decided < index) return steps;
+  const uint64_t event = std::max(tracer.decision_at(server, simulation.event()), steps.back().event);
   steps.push_back({JourneyStep::Kind::decided, server, event, 0, timeline.origins[event].message_id});
   return steps;
 }

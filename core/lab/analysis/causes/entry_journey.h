@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/run/simulation.h"
+#include "analysis/account/account.h"
 
 namespace paxoscope {
 
@@ -26,8 +26,9 @@ struct JourneyStep {
 };
 
 /// Returns the steps that led to the entry at `index` in `server`'s log at the simulation's current event,
-/// oldest first. There are none if the log holds no such entry.
-std::vector<JourneyStep> entry_journey(const Simulation& simulation, ServerId server, LogIndex index);
+/// oldest first. There are none if the log holds no such entry. `account` must be a simulation's, and reach
+/// that event.
+std::vector<JourneyStep> entry_journey(const Account& account, ServerId server, LogIndex index);
 /// Returns "B got it from C in AcceptSync (ballot 3·C)", without a full stop.
 std::string describe_journey_step(const Simulation& simulation, const JourneyStep& step);
 

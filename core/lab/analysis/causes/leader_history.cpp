@@ -1,43 +1,18 @@
 #include "analysis/causes/leader_history.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace paxoscope {
 namespace {
 
-/// Returns whether the span only resumes an epoch that a later one has replaced, as a restarted primary may.
-bool resumes_replaced_epoch(const Timeline& timeline, const LeaderSpan& span, const LeaderChange& latest) {
-  return span.epoch < latest.epoch &&
-         std::any_of(timeline.leaders.data(), &span, [&](const LeaderSpan& earlier) {
-           return earlier.has_followers && earlier.epoch == span.epoch;
-         });
-}
-
-/// Returns the span of the first election after `after`, which may be null. Spans are in the order of their
-/// campaigns, which may differ from that of their elections.
-const LeaderSpan* next_election(const Timeline& timeline, const LeaderChange* after) {
-  const LeaderSpan* next = nullptr;
-  for (const LeaderSpan& span : timeline.leaders)
-    if (span.has_followers && (after == nullptr || span.elected_event > after->elected_event) &&
-        (next == nullptr || span.elected_event < next->elected_event) &&
-        (after == nullptr || !resumes_replaced_epoch(timeline, span, *after)))
-      next = &span;
-  return next;
-}
-
-const LeaderSpan& span_of(const Timeline& timeline, const LeaderChange& change) {
-  return *std::find_if(timeline.leaders.begin(), timeline.leaders.end(), [&](const LeaderSpan& span) {
-    return span.has_followers && span.elected_event == change.elected_event && span.server == change.leader;
-  });
-}
-
 /// Returns the event at which the membership changed under `previous`, if that ended its leadership; or else
 /// 0.
 uint64_t reconfiguration_event(const Timeline& timeline, const LeaderChange& change,
-                               const LeaderSpan& previous) {
+                               const Takeover& previous) {
   const auto removes_leader = [&](const LaneChange& lane) {
-    return lane.server == previous.server && lane.kind == LaneKind::membership &&
-           lane.membership == Membership::retired && lane.from_us >= previous.from_us &&
+    return lane.server == previous.leader && lane.kind == LaneKind::membership &&
+           lane.membership == Membership::retired && lane.from_us >= previous.began.time_us &&
            lane.from_us <= change.elected_us;
   };
   if (change.epoch.configuration <= previous.epoch.configuration &&
@@ -45,35 +20,9 @@ uint64_t reconfiguration_event(const Timeline& timeline, const LeaderChange& cha
     return 0;
   for (const MarkRecord& mark : timeline.marks)
     if ((mark.kind == MarkKind::stop_sign || mark.kind == MarkKind::configuration) &&
-        mark.event > previous.elected_event && mark.event <= change.elected_event)
+        mark.event > previous.began.event && mark.event <= change.elected_event)
       return mark.event;
   return change.elected_event;
-}
-
-/// Returns whether a message that a server sent after joining the epoch had reached the leader by its
-/// election.
-bool has_told_leader(const Timeline& timeline, const EpochChange& joined, const LeaderChange& change) {
-  auto message =
-      std::partition_point(timeline.arrows.begin(), timeline.arrows.end(),
-                           [&](const ArrowRecord& one) { return one.sent_event < joined.from_event; });
-  for (; message != timeline.arrows.end() && message->sent_event < change.elected_event; ++message)
-    if (message->from == joined.server && message->to == change.leader &&
-        message->family != MessageFamily::heartbeat && message->fate == MessageFate::delivered &&
-        message->end_event <= change.elected_event)
-      return true;
-  return false;
-}
-
-/// Returns for how long before `event` no leader could decide. `leader` is the last one that was elected, and
-/// `fault` the event at which it lost its quorum, or 0.
-TimeUs gap_before_us(const Timeline& timeline, const LeaderSpan& leader, uint64_t fault, uint64_t event) {
-  const TimeUs until_us = timeline.event_times_us[event];
-  TimeUs from_us = leader.to_us >= 0 ? std::min(leader.to_us, until_us) : until_us;
-  if (fault != 0) from_us = std::min(from_us, timeline.event_times_us[fault]);
-  // Replies that were in flight, or a link that healed, may have let the leader decide after all.
-  for (const MarkRecord& mark : timeline.marks)
-    if (mark.kind == MarkKind::decided && mark.event < event) from_us = std::max(from_us, mark.time_us);
-  return until_us - from_us;
 }
 
 /// Returns the last index at which two logs hold the same entry. Compacted entries are decided, so they
@@ -92,21 +41,21 @@ LogIndex last_shared_index(const ClusterFacts& before, ServerId one, const Clust
 }
 
 /// A recording shows only that the previous leader stopped, or that its messages were lost.
-void find_recorded_cause(const Timeline& timeline, LeaderChange& change, const LeaderSpan& previous) {
+void find_recorded_cause(const Timeline& timeline, LeaderChange& change, const Takeover& previous) {
   change.cause = LeaderChange::Cause::leader_stopped;
   change.cause_event = 0;
   for (const DownSpan& down : timeline.downs)
-    if (down.server == previous.server && down.from_event > previous.elected_event &&
+    if (down.server == previous.leader && down.from_event > previous.began.event &&
         down.from_event < change.elected_event &&
-        (previous.to_us < 0 || down.from_event <= previous.to_event))
+        (previous.ended_event == 0 || down.from_event <= previous.ended_event))
       change.cause_event = down.from_event;
   if (change.cause_event != 0) return;
   change.cause = LeaderChange::Cause::messages_lost;
   auto message =
       std::partition_point(timeline.arrows.begin(), timeline.arrows.end(),
                            [&](const ArrowRecord& one) { return one.sent_event < change.elected_event; });
-  while (message != timeline.arrows.begin() && (--message)->sent_event > previous.elected_event) {
-    if (message->from != previous.server || message->to != change.leader) continue;
+  while (message != timeline.arrows.begin() && (--message)->sent_event > previous.began.event) {
+    if (message->from != previous.leader || message->to != change.leader) continue;
     if (message->fate == MessageFate::delivered) break;
     if (message->fate == MessageFate::lost) change.cause_event = message->sent_event;
   }
@@ -117,37 +66,54 @@ void find_recorded_cause(const Timeline& timeline, LeaderChange& change, const L
 
 }  // namespace
 
+const Account& LeaderHistory::account() {
+  if (!account_) account_.emplace(run_);
+  if (account_->follow_inputs()) forget();
+  account_->catch_up();
+  return *account_;
+}
+
+void LeaderHistory::forget() {
+  if (run_.simulation() != nullptr) faults_.emplace(*run_.simulation());
+  changes_.clear();
+  predecessors_.clear();
+  adopted_logs_.clear();
+  latest_ = taken_ = 0;
+}
+
 const std::vector<LeaderChange>& LeaderHistory::changes() {
-  const Timeline& timeline = run_.timeline();
+  const std::span<const Takeover> takeovers = account().takeovers();
   // A live recording learns only after a while that messages were lost.
   for (size_t i = 1; !faults_ && i < changes_.size(); ++i)
     if (changes_[i].cause == LeaderChange::Cause::unknown)
-      find_recorded_cause(timeline, changes_[i], span_of(timeline, changes_[i - 1]));
-  while (const LeaderSpan* span = next_election(timeline, changes_.empty() ? nullptr : &changes_.back())) {
-    LeaderChange change{.epoch = span->epoch,
-                        .leader = span->server,
-                        .elected_event = span->elected_event,
-                        .elected_us = timeline.event_times_us[span->elected_event],
-                        .cause = LeaderChange::Cause::start,
-                        .supporters = server_bit(span->server)};
-    for (const EpochChange& lane : timeline.lanes)
-      if (lane.epoch == change.epoch && has_told_leader(timeline, lane, change))
-        change.supporters |= server_bit(lane.server);
-    if (!changes_.empty()) {
-      const LeaderSpan& previous = span_of(timeline, changes_.back());
-      change.previous = previous.server;
-      find_cause(change, previous);
-      const bool lost_quorum = change.cause == LeaderChange::Cause::leader_stopped ||
-                               change.cause == LeaderChange::Cause::leader_cut_off;
-      change.gap_us =
-          gap_before_us(timeline, previous, lost_quorum ? change.cause_event : 0, change.elected_event);
+      find_recorded_cause(run_.timeline(), changes_[i], takeovers[predecessors_[i]]);
+  for (; taken_ < takeovers.size(); ++taken_) {
+    const Takeover &takeover = takeovers[taken_], &previous = takeovers[latest_];
+    if (takeover.resumes) {
+      if (takeover.epoch == previous.epoch) latest_ = taken_;
+      continue;
     }
+    LeaderChange change{.epoch = takeover.epoch,
+                        .leader = takeover.leader,
+                        .elected_event = takeover.began.event,
+                        .elected_us = takeover.began.time_us,
+                        .cause = LeaderChange::Cause::start,
+                        .supporters = takeover.supporters};
+    if (!changes_.empty()) {
+      change.previous = previous.leader;
+      find_cause(change, previous);
+    }
+    if (const DecidingSpan& before =
+            account_->availability().spans_until(std::max<TimeUs>(change.elected_us - 1, 0)).back();
+        before.is_gap())
+      change.gap_us = change.elected_us - before.from_us;
     changes_.push_back(change);
+    predecessors_.push_back(std::exchange(latest_, taken_));
   }
   return changes_;
 }
 
-void LeaderHistory::find_cause(LeaderChange& change, const LeaderSpan& previous) {
+void LeaderHistory::find_cause(LeaderChange& change, const Takeover& previous) {
   using Cause = LeaderChange::Cause;
   const Timeline& timeline = run_.timeline();
   const auto blame = [&](Cause cause, uint64_t event) {
@@ -161,14 +127,15 @@ void LeaderHistory::find_cause(LeaderChange& change, const LeaderSpan& previous)
 
   // The election may have begun, and the previous leadership may have ended, for different reasons.
   const uint64_t began = first_cause_of(timeline, change.elected_event);
-  const uint64_t ended =
-      previous.to_us >= 0 && previous.to_event <= change.elected_event ? previous.to_event : began;
-  const auto is_running = [&](const Connectivity& network) { return network.is_running(previous.server); };
+  const uint64_t ended = previous.ended_event != 0 && previous.ended_event <= change.elected_event
+                             ? previous.ended_event
+                             : began;
+  const auto is_running = [&](const Connectivity& network) { return network.is_running(previous.leader); };
   const auto has_quorum = [&](const Connectivity& network) {
-    return network.reaches_quorum(previous.server);
+    return network.reaches_quorum(previous.leader);
   };
   const uint64_t fault = faults().lasting_break(has_quorum, std::min(began, ended));
-  if (fault > previous.elected_event) {
+  if (fault > previous.began.event) {
     blame(faults().lasting_break(is_running, fault) == fault ? Cause::leader_stopped : Cause::leader_cut_off,
           fault);
     return;
@@ -187,9 +154,9 @@ void LeaderHistory::find_cause(LeaderChange& change, const LeaderSpan& previous)
   if (const ArrowRecord* message = timeline.arrow(timeline.origins[ended].message_id)) {
     change.disturber = message->from;
     const auto hears_leader = [&](const Connectivity& network) {
-      return !network.is_running(message->from) || contains(network.heard_by(message->from), previous.server);
+      return !network.is_running(message->from) || contains(network.heard_by(message->from), previous.leader);
     };
-    if (blame(Cause::rejoined, faults().last_break(hears_leader, previous.elected_event, ended))) return;
+    if (blame(Cause::rejoined, faults().last_break(hears_leader, previous.began.event, ended))) return;
   }
   if (blame_failed_election(change, previous)) return;
   change.cause = Cause::unknown;
@@ -211,33 +178,26 @@ bool LeaderHistory::blame_removal(LeaderChange& change, ServerId server, uint64_
   return true;
 }
 
-bool LeaderHistory::blame_failed_election(LeaderChange& change, const LeaderSpan& previous) {
+bool LeaderHistory::blame_failed_election(LeaderChange& change, const Takeover& previous) {
   const Timeline& timeline = run_.timeline();
-  for (const LeaderSpan& campaign : timeline.leaders) {
-    if (campaign.from_event >= change.elected_event) break;
-    if (campaign.has_followers || campaign.from_event < previous.from_event ||
-        !supersedes(campaign.epoch, previous.epoch))
+  const Milestones& all = account_->milestones();
+  auto campaign = std::find_if(all.begin(), all.end(),
+                               [&](const Milestone& one) { return one.event > previous.began.event; });
+  for (; campaign != all.end() && campaign->event < change.elected_event; ++campaign) {
+    if ((campaign->stage != Stage::campaign && campaign->stage != Stage::rival_campaigns) ||
+        campaign->epoch == change.epoch || !supersedes(campaign->epoch, previous.epoch))
       continue;
-    if (blame_removal(change, campaign.server, campaign.from_event)) return true;
-    const uint64_t timeout = first_cause_of(timeline, campaign.from_event);
+    if (blame_removal(change, campaign->server, campaign->event)) return true;
+    const uint64_t timeout = first_cause_of(timeline, campaign->event);
     change.timeout = faults().explain_timeout(timeout);
     if (!change.timeout) continue;
     change.cause = LeaderChange::Cause::failed_election;
     change.cause_event = change.timeout->fault_event != 0 ? change.timeout->fault_event : timeout;
-    change.disturber = campaign.server;
-    change.failed_epoch = campaign.epoch;
+    change.disturber = campaign->server;
+    change.failed_epoch = campaign->epoch;
     return true;
   }
   return false;
-}
-
-TimeUs LeaderHistory::open_gap_us(const LeaderChange& last, uint64_t event) {
-  const Timeline& timeline = run_.timeline();
-  const uint64_t fault =
-      !faults_ ? 0
-               : faults_->lasting_break(
-                     [&](const Connectivity& network) { return network.reaches_quorum(last.leader); }, event);
-  return gap_before_us(timeline, span_of(timeline, last), fault > last.elected_event ? fault : 0, event);
 }
 
 const AdoptedLog& LeaderHistory::adopted_log(size_t position) {

@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
+#include "analysis/account/account.h"
 #include "analysis/causes/fault_history.h"
-#include "analysis/facts/observed_run.h"
 
 namespace paxoscope {
 
@@ -37,7 +37,7 @@ struct LeaderChange {
   ServerId disturber = 0;    ///< With Cause::failed_election, Cause::rejoined and Cause::removed_server.
   Epoch failed_epoch = {};   ///< With Cause::failed_election.
   ServerSet supporters = 0;  ///< The leader, and the servers whose promises or votes had reached it.
-  TimeUs gap_us = 0;         ///< For this long before the election, no leader could decide, and none did.
+  TimeUs gap_us = 0;         ///< For this long before the election, no leader could decide.
 };
 
 /// Where a new leader's log came from.
@@ -47,34 +47,38 @@ struct AdoptedLog {
   LogIndex own_length = 0;  ///< The length of the leader's log when it began its campaign.
 };
 
-/// Follows a run's computed events. It is valid for one ObservedRun::revision().
+/// Finds the causes of the takeovers in a run's account. It follows the run's actions and computed events.
 class LeaderHistory {
  public:
-  explicit LeaderHistory(ObservedRun run) : run_(run) {
-    if (run.simulation() != nullptr) faults_.emplace(*run.simulation());
-  }
+  explicit LeaderHistory(ObservedRun run) : run_(run) { forget(); }
 
   [[nodiscard]] const ObservedRun& run() const { return run_; }
 
+  /// Returns the account of all computed events. Nothing is replayed before the first call.
+  const Account& account();
   /// Returns all elections so far, oldest first.
   const std::vector<LeaderChange>& changes();
   /// Returns the log with which the leader at this position in changes() began.
   const AdoptedLog& adopted_log(size_t position);
-  /// Returns for how long no leader has been able to decide at `event`. `last` is the last change before it.
-  TimeUs open_gap_us(const LeaderChange& last, uint64_t event);
-  /// Requires a simulation.
-  FaultHistory& faults() { return *faults_; }  // NOLINT(bugprone-unchecked-optional-access)
 
  private:
-  void find_cause(LeaderChange& change, const LeaderSpan& previous);
+  /// Requires a simulation.
+  FaultHistory& faults() { return *faults_; }  // NOLINT(bugprone-unchecked-optional-access)
+  void forget();
+  void find_cause(LeaderChange& change, const Takeover& previous);
   /// Returns whether `server` was no longer a member at `event`, and then blames the reconfiguration.
   bool blame_removal(LeaderChange& change, ServerId server, uint64_t event);
   /// Returns whether an election that nobody won lies between the two leaders, and a fault explains it.
-  bool blame_failed_election(LeaderChange& change, const LeaderSpan& previous);
+  bool blame_failed_election(LeaderChange& change, const Takeover& previous);
 
   ObservedRun run_;
+  std::optional<Account> account_;
   std::optional<FaultHistory> faults_;  ///< Only a simulation knows its network.
   std::vector<LeaderChange> changes_;
+  // Positions in Account::takeovers().
+  std::vector<size_t> predecessors_;  ///< One for each change.
+  size_t latest_ = 0;                 ///< The last change, or its resumption.
+  size_t taken_ = 0;                  ///< The first that has not been looked at.
   std::map<size_t, AdoptedLog> adopted_logs_;
 };
 

@@ -25,7 +25,8 @@ struct ServerFacts {
   Facts facts = {};  ///< This and `aims` are empty unless the server is running.
   Aims aims = {};
   DiskFacts disk = {};
-  Epoch accepted = {};  ///< The epoch in which it has accepted its leader's log.
+  Epoch accepted = {};     ///< The epoch in which it has accepted its leader's log.
+  bool is_paused = false;  ///< It counts as running.
 };
 
 struct EntryName {
@@ -70,22 +71,24 @@ struct MessageFacts {
   ReplyKind reply = ReplyKind::none;
   Epoch epoch = {};
   bool has_snapshot = false;
-  bool is_late = false;  ///< An action has delayed it, or made it as a duplicate.
+  bool is_transfer = false;  ///< Its family is MessageFamily::transfer.
+  bool is_late = false;      ///< An action has delayed it, or made it as a duplicate.
 };
 
 /// What one event has done.
 struct FactsStep {
-  bool is_action = false;     ///< The user, a script or a fault has acted.
-  bool is_scripted = false;   ///< It was not the user.
-  bool has_remark = false;    ///< The script has reached a step with a title.
-  bool is_violation = false;  ///< An invariant that had held so far is violated.
-  ServerSet touched = 0;      ///< No other server's facts have changed.
-  ServerSet introduced = 0;   ///< These report for the first time, so their facts tell of no change.
+  bool is_action = false;       ///< The user, a script or a fault has acted.
+  bool is_scripted = false;     ///< It was not the user.
+  bool has_remark = false;      ///< The script has reached a step with a title.
+  bool is_violation = false;    ///< An invariant that had held so far is violated.
+  ServerSet touched = 0;        ///< No other server's facts have changed.
+  ServerSet touched_twins = 0;  ///< The same for twins, which server() finds by their addresses.
+  ServerSet introduced = 0;     ///< These report for the first time, so their facts tell of no change.
   std::optional<ChosenEntry> chosen = {};  ///< The newest entry that the event has made chosen.
   std::vector<FutureChange> futures = {};
+  std::optional<MessageFacts> delivered = {};
   // Only a simulation has these.
   std::optional<Action> action = {};
-  std::optional<MessageFacts> delivered = {};
   std::vector<MessageFacts> sent = {};      ///< Without heartbeats.
   std::vector<HistoryEvent> requests = {};  ///< What the clients and the user have sent and been told.
   bool is_client_timeout = false;
@@ -154,6 +157,8 @@ class RunReplay {
   [[nodiscard]] virtual std::span<const MessageFacts> in_flight() const { return {}; }
   /// Returns whether the user, the script or a client that has not started yet may still act.
   [[nodiscard]] virtual bool awaits_input() const = 0;
+  /// Returns whether a simulation has had a fault.
+  [[nodiscard]] virtual bool is_disturbed() const { return false; }
 };
 
 }  // namespace paxoscope

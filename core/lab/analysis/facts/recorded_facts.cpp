@@ -17,6 +17,15 @@ Epoch with_owner(Epoch epoch, ServerId owner) {
   return epoch;
 }
 
+MessageFacts facts_of(const ArrowRecord& message) {
+  MessageFacts facts{message.message_id, message.from, message.to, message.sent_us};
+  if (message.family != MessageFamily::heartbeat) facts.type = type_of(message);
+  facts.reply = message.traits.reply;
+  facts.epoch = message.epoch;
+  facts.is_transfer = message.family == MessageFamily::transfer;
+  return facts;
+}
+
 Standing reported_standing(const traces::ServerState& state) {
   const traces::MembershipReport* membership = state.membership;
   if (membership == nullptr || membership->runs != 0) return Standing::member;
@@ -69,7 +78,8 @@ ServerFacts RecordedFacts::server(ServerId id) const {
   server.accepted = log_order_ != LogOrder::last_entry             ? reported.accepted
                     : disk.last.number == reported.promised.number ? disk.last
                                                                    : Epoch{};
-  server.is_running = !reported.stopped || reported.stopped == traces::StopReason::pause;
+  server.is_paused = reported.stopped == traces::StopReason::pause;
+  server.is_running = !reported.stopped || server.is_paused;
   if (!server.is_running) return server;
 
   Facts& facts = server.facts;
@@ -162,7 +172,11 @@ std::optional<FactsStep> RecordedReplay::advance() {
         leader_ = leads;
     step.chosen = newly_chosen();
   }
-  step.touched |= server_bit(follow_leader());
+  const Timeline& timeline = store_.timeline().timeline();
+  if (const ArrowRecord* message = timeline.arrow(timeline.origins[event].message_id)) {
+    step.touched |= server_bit(follow_leader(*message));
+    if (message->end_event == event) step.delivered = facts_of(*message);
+  }
   for (const traces::RecordedFutures::Change& change : store_.futures().changes_at(event)) {
     using Kind = FutureChange::Kind;
     const Kind kind = change.kind == LifeStageKind::pending       ? Kind::proposed
@@ -178,16 +192,14 @@ std::optional<FactsStep> RecordedReplay::advance() {
   return step;
 }
 
-ServerId RecordedReplay::follow_leader() {
-  const Timeline& timeline = store_.timeline().timeline();
-  const ArrowRecord* message = timeline.arrow(timeline.origins[facts_.event_].message_id);
-  if (message == nullptr || !leader_ || message->from != leader_.owner || message->to > kMaxServerId ||
-      message->epoch.number != leader_.number || facts_.follows_[message->to] == leader_ ||
-      !traces::won_epoch(store_.servers().at(message->from).state().at(message->sent_event)) ||
-      supersedes(facts_.state(message->to).promised, leader_))
+ServerId RecordedReplay::follow_leader(const ArrowRecord& message) {
+  if (!leader_ || message.from != leader_.owner || message.to > kMaxServerId ||
+      message.epoch.number != leader_.number || facts_.follows_[message.to] == leader_ ||
+      !traces::won_epoch(store_.servers().at(message.from).state().at(message.sent_event)) ||
+      supersedes(facts_.state(message.to).promised, leader_))
     return 0;
-  facts_.follows_[message->to] = leader_;
-  return message->to;
+  facts_.follows_[message.to] = leader_;
+  return message.to;
 }
 
 ChosenEntry RecordedReplay::leader_entry(LogIndex index) const {

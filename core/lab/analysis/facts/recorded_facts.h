@@ -54,7 +54,7 @@ class RecordedReplay final : public RunReplay {
 
  private:
   /// Returns the server that has just heard from a leader that is new to it, or 0.
-  ServerId follow_leader();
+  ServerId follow_leader(const ArrowRecord& message);
   std::optional<ChosenEntry> newly_chosen();
   /// Returns the entry at `index` in the log of `leader_`, with the quorum that has accepted it, or none.
   [[nodiscard]] ChosenEntry leader_entry(LogIndex index) const;

@@ -32,7 +32,8 @@ ServerFacts SimulatedFacts::server(ServerId id) const {
           is_running ? host->facts : Facts{},
           is_running ? host->server->aims() : Aims{},
           host->storage().facts(),
-          host->storage().accepted().ballot};
+          host->storage().accepted().ballot,
+          host->status == ServerStatus::paused};
 }
 
 uint64_t SimulatedFacts::identity(ServerId id, LogIndex index) const {

@@ -29,6 +29,9 @@ std::optional<FactsStep> SimulatedReplay::advance() {
   step_.has_remark = (played->flags & kFlagNarration) != 0;
   step_.is_violation = has_new_violation();
   step_.touched = played->is_action ? facts_.servers() : touched <= kMaxServerId ? server_bit(touched) : 0;
+  for (const World::Host& host : state_.world.hosts())
+    if (is_twin(host.id) && (played->is_action || host.id == touched))
+      step_.touched_twins |= server_bit(host.id);
   step_.chosen = newly_chosen();
   add_proposal();
   // Looking through all futures is slow, and only a message or an action overwrites an entry.
@@ -79,9 +82,9 @@ void SimulatedReplay::sent(const FlightInfo& flight, const Envelope& message) {
   const MessageLabel label = state_.world.protocol().label(message);
   if (step_.action && step_.action->kind == ActionKind::duplicate) memory_.late.push_back(flight.id);
   if (label.family == MessageFamily::heartbeat) return;
-  step_.sent.push_back(memory_.in_flight.emplace_back(
-      MessageFacts{flight.id, flight.from, flight.to, flight.sent_us, type_of(label), label.traits.reply,
-                   label.epoch, state_.world.protocol().state_in(message) != nullptr}));
+  step_.sent.push_back(memory_.in_flight.emplace_back(MessageFacts{
+      flight.id, flight.from, flight.to, flight.sent_us, type_of(label), label.traits.reply, label.epoch,
+      state_.world.protocol().state_in(message) != nullptr, label.family == MessageFamily::transfer}));
 }
 
 void SimulatedReplay::released(const FlightInfo& flight, const Envelope& message) {

@@ -20,6 +20,7 @@ class SimulatedReplay final : public RunReplay, private Recorder {
   [[nodiscard]] std::optional<ChosenEntry> chosen_at(LogIndex index) const override;
   [[nodiscard]] std::span<const MessageFacts> in_flight() const override { return memory_.in_flight; }
   [[nodiscard]] bool awaits_input() const override;
+  [[nodiscard]] bool is_disturbed() const override { return state_.progress.is_disturbed(); }
 
  private:
   struct OpenRequest {

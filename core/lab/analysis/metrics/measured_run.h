@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
+#include "analysis/account/availability_record.h"
 #include "analysis/availability/progress_check.h"
-#include "analysis/metrics/availability_record.h"
 #include "analysis/metrics/fault_tracker.h"
 #include "analysis/metrics/metrics.h"
 #include "engine/run/run.h"

@@ -5,74 +5,46 @@
 
 namespace paxoscope {
 
-Story::Story(ObservedRun run, const SubjectCatalogue& catalogue)
-    : run_(run), catalogue_(&catalogue), finder_(run, catalogue), checkpoints_{{finder_}} {
-  if (run.simulation() != nullptr) switches_off_ = run.simulation()->options().switches_off;
-}
-
-void Story::follow_inputs() {
-  const Simulation* simulation = run_.simulation();
-  if (simulation == nullptr) return;
-  const std::vector<JournalEntry>& journal = simulation->journal();
-  const TimeUs old_duration_us = std::exchange(duration_us_, simulation->scenario().duration_us);
-  if (std::exchange(run_revision_, run_.revision()) == run_.revision() && journal == journal_ &&
-      old_duration_us == duration_us_)
-    return;
-  uint64_t shared = finder_.now().event;
-  const auto [old_rest, new_rest] =
-      std::mismatch(journal_.begin(), journal_.end(), journal.begin(), journal.end());
-  if (old_rest != journal_.end()) shared = std::min(shared, old_rest->after_event);
-  if (new_rest != journal.end()) shared = std::min(shared, new_rest->after_event);
-  journal_ = journal;
-  if (std::exchange(switches_off_, simulation->options().switches_off) != switches_off_)
-    checkpoints_ = {{MilestoneFinder(run_, *catalogue_)}};
-  while (checkpoints_.back().finder.now().event > shared ||
-         checkpoints_.back().finder.now().time_us > std::min(old_duration_us, duration_us_))
-    checkpoints_.pop_back();
-  finder_ = checkpoints_.back().finder;
-  milestones_.resize(checkpoints_.back().milestones);
-  end_ = StoryEnd::Kind::open;
-  deadline_ = {};
-  edited_.reset();
-}
+Story::Story(ObservedRun run, const SubjectCatalogue& catalogue) : account_(run, catalogue) {}
 
 StoryEnd::Kind Story::find_end() {
   // As in the verdict on progress, random timeouts get this long to end a series of elections.
   constexpr TimeUs kRestlessPeriods = 90;
   constexpr uint64_t kRestlessEvents = 60'000;
-  const RunMoment now = finder_.now();
-  if (now.event < run_.event() || finder_.replay().awaits_input()) return StoryEnd::Kind::open;
-  if (finder_.is_quiet() && !finder_.awaits_message()) return StoryEnd::Kind::calm;
+  const RunMoment now = finder().now();
+  if (now.event < run().event() || finder().replay().awaits_input()) return StoryEnd::Kind::open;
+  if (finder().is_quiet() && !finder().awaits_message()) return StoryEnd::Kind::calm;
   const auto is_overdue = [&] { return now.time_us >= deadline_.time_us || now.event >= deadline_.event; };
   if (!is_overdue()) return StoryEnd::Kind::open;
   edit();
   deadline_ = steps_.empty() ? RunMoment{} : RunMoment{steps_.back().event, steps_.back().time_us};
-  deadline_.time_us += std::max(kRestlessPeriods * finder_.period_us(), 2 * finder_.calm_us());
+  deadline_.time_us += std::max(kRestlessPeriods * finder().period_us(), 2 * finder().calm_us());
   deadline_.event += kRestlessEvents;
   // A message that has been delayed for even longer is still going to arrive.
-  if (finder_.is_quiet() && now.event < deadline_.event)
-    deadline_.time_us = std::max(deadline_.time_us, now.time_us + finder_.calm_us());
+  if (finder().is_quiet() && now.event < deadline_.event)
+    deadline_.time_us = std::max(deadline_.time_us, now.time_us + finder().calm_us());
   return is_overdue() ? StoryEnd::Kind::restless : StoryEnd::Kind::open;
 }
 
 bool Story::advance(uint64_t max_events) {
-  constexpr uint64_t kCheckpointInterval = 2048;
-  follow_inputs();
-  const uint64_t known = run_.simulation() != nullptr ? run_.event() : run_.timeline().last_event;
-  if (is_complete() && finder_.now().event >= known) return true;
+  if (account_.follow_inputs()) {
+    end_ = StoryEnd::Kind::open;
+    deadline_ = {};
+    edited_.reset();
+  }
+  const uint64_t known = run().simulation() != nullptr ? run().event() : run().timeline().last_event;
+  if (is_complete() && finder().now().event >= known) return true;
   end_ = StoryEnd::Kind::open;
   for (; max_events > 0 && (end_ = find_end()) == StoryEnd::Kind::open; --max_events) {
-    if (!finder_.advance(milestones_)) {
+    if (!account_.advance()) {
       // A simulation runs out of events when all of its servers have stopped.
-      const World* world = finder_.replay().facts().world();
+      const World* world = finder().replay().facts().world();
       const TimeUs next_us = world != nullptr ? World(*world).next_event_us() : 0;
       const bool is_idle =
-          world != nullptr && (next_us < 0 || next_us - world->now_us() >= finder_.calm_us());
+          world != nullptr && (next_us < 0 || next_us - world->now_us() >= finder().calm_us());
       end_ = is_idle ? StoryEnd::Kind::calm : StoryEnd::Kind::run_ends;
       break;
     }
-    if (run_.simulation() != nullptr && finder_.now().event % kCheckpointInterval == 0)
-      checkpoints_.push_back({finder_, milestones_.size()});
   }
   edit();
   return is_complete();
@@ -80,12 +52,12 @@ bool Story::advance(uint64_t max_events) {
 
 void Story::edit() {
   const uint64_t rest_event = end_ == StoryEnd::Kind::open   ? 0
-                              : end_ == StoryEnd::Kind::calm ? finder_.settled().event
-                                                             : finder_.now().event;
-  const EditorInputs inputs{end_, milestones_.size(), rest_event};
+                              : end_ == StoryEnd::Kind::calm ? finder().settled().event
+                                                             : finder().now().event;
+  const EditorInputs inputs{end_, account_.milestones().size(), rest_event};
   if (std::exchange(edited_, inputs) == inputs) return;
-  steps_ = edit_story(*catalogue_, milestones_,
-                      {end_, finder_.now(), finder_.settled(), finder_.period_us(), finder_.calm_us()});
+  steps_ = edit_story(catalogue(), account_.milestones(),
+                      {end_, finder().now(), finder().settled(), finder().period_us(), finder().calm_us()});
   ++revision_;
 }
 

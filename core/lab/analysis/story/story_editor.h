@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "analysis/story/milestone_finder.h"
+#include "analysis/account/records.h"
 #include "analysis/story/story_step.h"
 
 namespace paxoscope {

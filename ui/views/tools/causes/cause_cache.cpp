@@ -5,18 +5,15 @@
 namespace paxoscope::ui {
 
 void CauseCache::forget_if_revised() {
-  if (revision_ != simulation_->revision()) *this = CauseCache(*simulation_);
-}
-
-LeaderHistory& CauseCache::leaders() {
-  forget_if_revised();
-  return leaders_;
+  if (std::exchange(revision_, simulation_->revision()) == simulation_->revision()) return;
+  faults_ = FaultHistory(*simulation_);
+  timeout_event_.reset();
+  entry_ = {};
 }
 
 const std::optional<TimeoutCause>& CauseCache::timeout_cause(uint64_t event) {
   forget_if_revised();
-  if (std::exchange(timeout_event_, event) != event)
-    timeout_cause_ = leaders_.faults().explain_timeout(event);
+  if (std::exchange(timeout_event_, event) != event) timeout_cause_ = faults_.explain_timeout(event);
   return timeout_cause_;
 }
 
@@ -27,7 +24,7 @@ const std::vector<JourneyStep>& CauseCache::journey(ServerId server, LogIndex in
                          host != nullptr && host->storage().facts().decided >= index);
   const bool is_ahead = !journey_.empty() && journey_.back().event > simulation_->event();
   if (std::exchange(entry_, entry) != entry || is_ahead)
-    journey_ = entry_journey(*simulation_, server, index);
+    journey_ = entry_journey(leaders_.account(), server, index);
   return journey_;
 }
 

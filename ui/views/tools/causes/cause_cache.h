@@ -16,7 +16,7 @@ class CauseCache {
   explicit CauseCache(const Simulation& simulation) : simulation_(&simulation), leaders_(simulation) {}
 
   [[nodiscard]] const Simulation& simulation() const { return *simulation_; }
-  LeaderHistory& leaders();
+  LeaderHistory& leaders() { return leaders_; }
   /// Returns what FaultHistory::explain_timeout() does.
   const std::optional<TimeoutCause>& timeout_cause(uint64_t event);
   /// Returns what entry_journey() does.
@@ -28,6 +28,7 @@ class CauseCache {
   const Simulation* simulation_;
   uint64_t revision_ = simulation_->revision();
   LeaderHistory leaders_;
+  FaultHistory faults_{*simulation_};
   std::optional<uint64_t> timeout_event_;
   std::optional<TimeoutCause> timeout_cause_;
   /// A server, an index, the identity of the entry there, and whether the server knows it to be decided.

@@ -33,7 +33,7 @@ void replay_change(Context& context, const LeaderChange& change) {
 /// Draws each leader's time in its colour and the gaps hatched. Above them, triangles mark the faults that
 /// caused a change, and octagons the reconfigurations.
 void draw_leader_band(Context& context, const Rect& band, std::span<const LeaderChange> changes,
-                      TimeUs end_us, TimeUs open_gap_us) {
+                      TimeUs end_us, const AvailabilityRecord& availability) {
   const Frame& frame = context.frame;
   const auto x_of = [&](TimeUs time_us) {
     return std::round(band.min.x + band.width() * static_cast<float>(std::min(time_us, end_us)) /
@@ -43,25 +43,22 @@ void draw_leader_band(Context& context, const Rect& band, std::span<const Leader
     return Rect{{x_of(from_us), band.min.y}, {x_of(to_us), band.max.y}};
   };
   bool has_gap = false, has_fault = false;
-  const auto draw_gap = [&](TimeUs until_us, TimeUs length_us) {
-    has_gap |= length_us > 0;
-    if (const Rect gap = span_of(until_us - length_us, until_us); gap.width() > 0)
-      hatch(canvas(), gap, with_alpha(ink.danger, 0.7f), px(6));
-  };
   canvas().AddRectFilled(band.min, band.max, ink.bg2, px(4));
-  draw_gap(end_us, open_gap_us);
-  for (size_t i = 0; i < changes.size(); ++i) {
-    const LeaderChange& change = changes[i];
-    const TimeUs until_us =
-        i + 1 < changes.size() ? changes[i + 1].elected_us - changes[i + 1].gap_us : end_us - open_gap_us;
-    draw_gap(change.elected_us, change.gap_us);
-    const Rect term = span_of(change.elected_us, std::max(until_us, change.elected_us));
-    const EpochColours colours = colours_of(change.epoch, frame.timeline);
-    if (term.width() > 0)
-      rounded_rect(canvas(), term, std::min(px(4), term.width() / 2), colours.fill, colours.stroke, px(1));
-    const std::string name = server_name(frame.observation, change.leader);
+  for (const DecidingSpan& span : availability.spans_until(end_us)) {
+    const Rect term = span_of(span.from_us, span.to_us);
+    has_gap |= span.is_gap();
+    if (term.width() <= 0 || span.is_start_up) continue;
+    if (span.is_gap()) {
+      hatch(canvas(), term, with_alpha(ink.danger, 0.7f), px(6));
+      continue;
+    }
+    const EpochColours colours = colours_of(span.epoch, frame.timeline);
+    rounded_rect(canvas(), term, std::min(px(4), term.width() / 2), colours.fill, colours.stroke, px(1));
+    const std::string name = server_name(frame.observation, span.leader);
     if (text_width(Font::semibold, 12, name) + px(6) <= term.width())
       text(canvas(), term.middle(), Align::centre, Font::semibold, 12, colours.text, name);
+  }
+  for (const LeaderChange& change : changes) {
     const EventKind origin = frame.timeline.origins[change.cause_event].kind;
     const bool is_fault = frame.recording != nullptr
                               ? change.cause == LeaderChange::Cause::leader_stopped ||
@@ -143,9 +140,8 @@ void draw_leaders(Context& context, const Rect& area) {
                                 : "Press Play. Each election will be listed here, with its cause.");
   const uint64_t last_event = hides_later_events(frame) ? event : frame.timeline.last_event;
   const TimeUs end_us = std::max<TimeUs>(frame.timeline.event_times_us[last_event], 1);
-  const TimeUs open_gap_us = frame.leaders->open_gap_us(changes.back(), last_event);
-  TimeUs gaps_us = open_gap_us;
-  for (const LeaderChange& change : changes) gaps_us += change.gap_us;
+  const AvailabilityRecord& availability = frame.leaders->account().availability();
+  const TimeUs gaps_us = availability.gaps_until(end_us).total_us;
   const std::string summary =
       concat(quantity(changes.size(), "election"),
              gaps_us == 0 ? "" : concat(", with ", rounded_seconds(gaps_us), " of gaps"),
@@ -161,7 +157,7 @@ void draw_leaders(Context& context, const Rect& area) {
     elided_text({title.min.x, title.middle().y}, Font::regular, 13, ink.text, summary, title.width());
     context.semantics.add("leader history", SemanticRole::text, "History of leaders", summary, title);
     draw_leader_band(context, {{title.min.x, top + px(36)}, {title.max.x, top + px(60)}}, changes, end_us,
-                     open_gap_us);
+                     availability);
   };
   if (is_pinned) draw_head(area.min.y);
   const Rect list{{area.min.x, area.min.y + (is_pinned ? head : 0)}, area.max};

@@ -1,8 +1,9 @@
-#include "analysis/story/election_detector.h"
+#include "analysis/account/election_detector.h"
 
 #include <algorithm>
 #include <utility>
 
+#include "base/address.h"
 #include "world/connectivity.h"
 
 namespace paxoscope {
@@ -39,9 +40,64 @@ void ElectionDetector::add(Milestone milestone, Milestones& found) const {
   found.push_back(std::move(milestone));
 }
 
+void ElectionDetector::note_vote(const ClusterChange& change, const MessageFacts& message) {
+  const SubjectCatalogue& catalogue = change.catalogue;
+  if (message.type.empty() || message.reply == ReplyKind::negative ||
+      message.type == catalogue.poll_reply_type)
+    return;
+  Epoch epoch = message.epoch;
+  if (message.type != catalogue.support_type || !epoch) {
+    if (change.facts().world() != nullptr && *catalogue.support_type != 0) return;
+    // Where types say nothing, any message from a server that has joined the receiver's epoch supports it.
+    epoch = change.facts().server(message.from).disk.promised;
+    if (epoch.owner != identity_of(message.to) || (message.epoch && message.epoch.number != epoch.number))
+      return;
+  }
+  for (Vote& vote : votes_) {
+    if (vote.from != message.from || vote.to != message.to) continue;
+    vote.epoch = std::max(vote.epoch, epoch);
+    return;
+  }
+  votes_.push_back({message.from, message.to, epoch});
+}
+
+ServerSet ElectionDetector::voters(ServerId candidate, const Epoch& epoch) const {
+  ServerSet servers = 0;
+  for (const Vote& vote : votes_)
+    if (vote.to == candidate && vote.epoch.number == epoch.number &&
+        (epoch.is_term || vote.epoch.configuration == epoch.configuration))
+      servers |= server_bit(vote.from);
+  return servers;
+}
+
+ServerSet ElectionDetector::supporters(const Candidacy& candidacy) const {
+  return candidacy.supporters | (candidacy.is_poll ? 0 : voters(candidacy.epoch.owner, candidacy.epoch));
+}
+
+void ElectionDetector::note_leadership(const ClusterFacts& facts, const ServerFacts& server) {
+  const ServerId id = server.id;
+  const Epoch& epoch = server.facts.leads;
+  const RunMoment now{facts.event(), facts.now_us()};
+  const auto open = std::find_if(leading_.begin(), leading_.end(),
+                                 [&](size_t position) { return takeovers_[position].leader == id; });
+  if (open != leading_.end()) {
+    if (takeovers_[*open].epoch == epoch) return;
+    takeovers_[*open].ended_event = now.event;
+    leading_.erase(open);
+  }
+  if (!epoch) return;
+  const bool resumes = !supersedes(epoch, leader_) &&
+                       std::any_of(takeovers_.begin(), takeovers_.end(), [&](const Takeover& earlier) {
+                         return earlier.leader == id && earlier.epoch == epoch;
+                       });
+  leading_.push_back(takeovers_.size());
+  takeovers_.push_back({id, epoch, now, voters(id, epoch) | server_bit(id), resumes});
+}
+
 void ElectionDetector::observe(const ServerChange& change, Milestones& found) {
   const Facts &before = change.before.facts, &facts = change.after.facts;
   const ServerId id = change.after.id;
+
   observe_heartbeats(change, found);
   // A configuration that ends takes its leader with it, and may hand the next one a ballot without an
   // election.
@@ -205,8 +261,8 @@ void ElectionDetector::observe_delivery(const ClusterChange& change, const Messa
   for (Candidacy& one : candidacies_) {
     if (one.epoch.number != message.epoch.number && !(one.is_poll && message.reply != ReplyKind::none))
       continue;
-    if (message.to == one.epoch.owner && message.reply != ReplyKind::negative &&
-        message.type == (one.is_poll ? catalogue.poll_reply_type : catalogue.support_type))
+    if (one.is_poll && message.to == one.epoch.owner && message.reply != ReplyKind::negative &&
+        message.type == catalogue.poll_reply_type)
       one.supporters |= server_bit(message.from);
     if (message.from != one.epoch.owner ||
         message.type != (one.is_poll ? catalogue.poll_type : catalogue.request_type))
@@ -268,13 +324,13 @@ void ElectionDetector::conclude(const ClusterChange& change, Milestones& found) 
   const Candidacy* best = nullptr;
   for (const Candidacy& one : candidacies_)
     if (contains(waiting, one.starter) &&
-        (best == nullptr || count_of(one.supporters) >= count_of(best->supporters)))
+        (best == nullptr || count_of(supporters(one)) >= count_of(supporters(*best))))
       best = &one;
   if (best != nullptr)
     add({.stage = Stage::campaign_failed,
          .server = best->epoch.owner,
          .other = best->starter,
-         .servers = best->supporters,
+         .servers = supporters(*best),
          .epoch = best->epoch,
          .detail = DefeatDetail{best->opponents, best->is_poll}},
         found);

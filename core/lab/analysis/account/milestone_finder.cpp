@@ -1,10 +1,11 @@
-#include "analysis/story/milestone_finder.h"
+#include "analysis/account/milestone_finder.h"
 
 #include <algorithm>
 #include <tuple>
 #include <utility>
 
 #include "analysis/availability/trial_pace.h"
+#include "base/address.h"
 
 namespace paxoscope {
 namespace {
@@ -38,21 +39,44 @@ std::vector<ServerSet> group_alike(const std::vector<ServerFacts>& servers) {
 
 }  // namespace
 
-MilestoneFinder::MilestoneFinder(const ObservedRun& run, const SubjectCatalogue& catalogue)
+MilestoneFinder::MilestoneFinder(const ObservedRun& run, const SubjectCatalogue& catalogue, LogChanges& logs)
     : catalogue_(&catalogue), replay_(run.replay()) {
   Milestones initial;  // The initial state is no step of the run.
   const FactsStep step{.touched = replay().facts().servers()};
   observe_servers(step, initial);
   const ClusterChange change{catalogue, replay(), step, servers_};
   catch_ups_.conclude(change, elections_.leader(), initial);
-  entries_.conclude(change, elections_.leader(), initial);
+  entries_.conclude(change, elections_.leader(), initial, logs);
   update_pace();
+  update_availability(change);
+}
+
+void MilestoneFinder::update_availability(const ClusterChange& change) {
+  if (const World* world = change.facts().world()) {
+    // Finding out who reaches whom takes longer than most events do.
+    if (std::exchange(may_alter_availability_, has_flapping_link_) || change.step.is_action)
+      availability_.observe(*world, replay().is_disturbed());
+    return;
+  }
+  // A recording does not know its links, so its newest leader counts for as long as that says it leads.
+  const Epoch& epoch = elections_.leader();
+  const ServerFacts* leader = change.running(epoch.owner);
+  DecidingSpan next{.from_us = now().time_us};
+  if (leader != nullptr && !leader->is_paused && leader->facts.leads == epoch) {
+    next.leader = leader->id;
+    next.epoch = epoch;
+  }
+  availability_.note(next, false);
 }
 
 void MilestoneFinder::update_pace() {
   constexpr TimeUs kCalmPeriods = 20;
   const World* world = replay().facts().world();
-  if (world != nullptr) period_us_ = trial_pace(*world).period_us;
+  if (world != nullptr) {
+    const TrialPace pace = trial_pace(*world);
+    period_us_ = pace.period_us;
+    has_flapping_link_ = pace.flaps;
+  }
   calm_us_ = kCalmPeriods * period_us_;
   has_clients_ = false;
   if (world == nullptr) return;
@@ -75,20 +99,26 @@ bool MilestoneFinder::observe_servers(const FactsStep& step, Milestones& found) 
     if (known == servers_.end()) known = servers_.insert(known, {.id = id});
     const ServerFacts before = *known, after = cluster.facts().server(id);
     known->is_running = after.is_running;
+    elections_.note_leadership(cluster.facts(), after);
     if (!after.is_running) continue;
     *known = after;
     const bool has_same_role = role_facts(before) == role_facts(after);
     if (has_same_role && log_facts(before) == log_facts(after) && cluster.facts().world() != nullptr)
       continue;
+    may_alter_availability_ = may_alter_availability_ || !has_same_role || membership_.has_had_change();
     has_changed = has_changed || !has_same_role || !has_clients_;
     Milestones& sink = contains(step.introduced, id) ? unchanged : found;
     elections_.observe({cluster, before, *known}, sink);
     membership_.observe({cluster, before, *known}, sink);
   }
+  for (const ServerId id : servers_in(step.touched_twins)) {
+    elections_.note_leadership(cluster.facts(), cluster.facts().server(twin_address(id)));
+    may_alter_availability_ = true;
+  }
   return has_changed;
 }
 
-bool MilestoneFinder::advance(Milestones& found) {
+bool MilestoneFinder::advance(Milestones& found, LogChanges& logs) {
   const RunMoment previous = now();
   const std::optional<FactsStep> step = replay_->advance();
   if (!step) return false;
@@ -110,12 +140,14 @@ bool MilestoneFinder::advance(Milestones& found) {
                      .detail = ActionDetail{step->action, step->is_scripted}});
     update_pace();
   }
-  const bool has_changed = observe_servers(*step, found);
   const ClusterChange change{*catalogue_, replay(), *step, servers_};
+  if (step->delivered) elections_.note_vote(change, *step->delivered);
+  const bool has_changed = observe_servers(*step, found);
   elections_.conclude(change, found);
   catch_ups_.conclude(change, elections_.leader(), found);
-  entries_.conclude(change, elections_.leader(), found);
+  entries_.conclude(change, elections_.leader(), found, logs);
   membership_.conclude(change, found);
+  update_availability(change);
   const bool has_ended_wait = requests_.conclude(change, found);
   if (const std::optional<MessageFacts>& message = step->delivered;
       message && message->is_late && !step->is_action)

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "analysis/story/cluster_change.h"
+#include "analysis/account/cluster_change.h"
 
 namespace paxoscope {
 
@@ -23,7 +23,7 @@ class CatchUpDetector {
     std::optional<MessageFacts> snapshot = {};  ///< What it has installed since.
   };
 
-  static ReturnedLog log_of(const ClusterFacts& facts, const ServerFacts& server);
+  static ReturnedLog log_of(const ClusterChange& change, const ServerFacts& server);
   /// Counts the entries that the server has decided by now, and that `log` lacked.
   static LogIndex count_missed(const ClusterChange& change, const ServerFacts& server,
                                const ReturnedLog& log);

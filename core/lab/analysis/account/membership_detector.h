@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "analysis/story/cluster_change.h"
+#include "analysis/account/cluster_change.h"
 
 namespace paxoscope {
 
@@ -14,6 +14,8 @@ class MembershipDetector {
   /// Call this for each server that an event has changed, and then conclude().
   void observe(const ServerChange& change, Milestones& found);
   void conclude(const ClusterChange& change, Milestones& found);
+
+  [[nodiscard]] bool has_had_change() const { return newest_.id > 1 || retracted_ != 0; }
 
  private:
   void observe_join(const ServerChange& change, Milestone& joined);

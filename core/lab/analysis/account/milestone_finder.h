@@ -1,34 +1,34 @@
-// Replays a run event by event, and collects everything that its story could tell.
+// Replays a run event by event, and finds the records of its account.
 #pragma once
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <vector>
 
+#include "analysis/account/availability_record.h"
+#include "analysis/account/catch_up_detector.h"
+#include "analysis/account/election_detector.h"
+#include "analysis/account/entry_detector.h"
+#include "analysis/account/membership_detector.h"
+#include "analysis/account/request_detector.h"
 #include "analysis/facts/observed_run.h"
-#include "analysis/story/catch_up_detector.h"
-#include "analysis/story/election_detector.h"
-#include "analysis/story/entry_detector.h"
-#include "analysis/story/membership_detector.h"
-#include "analysis/story/request_detector.h"
 #include "base/copied.h"
 
 namespace paxoscope {
 
-struct RunMoment {
-  uint64_t event = 0;
-  TimeUs time_us = 0;
-};
-
 /// A value: a copy continues from the same event.
 class MilestoneFinder {
  public:
-  /// The run and the catalogue must outlive the finder and its copies.
-  MilestoneFinder(const ObservedRun& run, const SubjectCatalogue& catalogue);
+  /// The run and the catalogue must outlive the finder and its copies. The initial logs are added to `logs`.
+  MilestoneFinder(const ObservedRun& run, const SubjectCatalogue& catalogue, LogChanges& logs);
 
   /// Replays one more event, and appends its milestones. They may be about a slightly earlier event. Returns
   /// false at the end of the run.
-  bool advance(Milestones& found);
+  bool advance(Milestones& found, LogChanges& logs);
+
+  [[nodiscard]] std::span<const Takeover> takeovers() const { return elections_.takeovers(); }
+  [[nodiscard]] const AvailabilityRecord& availability() const { return availability_; }
 
   [[nodiscard]] const RunReplay& replay() const { return *replay_; }
   [[nodiscard]] RunMoment now() const { return {replay().facts().event(), replay().facts().now_us()}; }
@@ -48,6 +48,7 @@ class MilestoneFinder {
   /// Returns whether a server has changed in more than its timers and the background clients' entries.
   bool observe_servers(const FactsStep& step, Milestones& found);
   void update_pace();
+  void update_availability(const ClusterChange& change);
 
   const SubjectCatalogue* catalogue_;
   Copied<RunReplay> replay_;
@@ -57,9 +58,12 @@ class MilestoneFinder {
   EntryDetector entries_;
   MembershipDetector membership_;
   RequestDetector requests_;
-  TimeUs period_us_ = 100'000;  ///< A recording does not say, so it keeps this usual timeout.
+  AvailabilityRecord availability_;
+  bool may_alter_availability_ = true;  ///< Something has changed since it was last updated.
+  TimeUs period_us_ = 100'000;          ///< A recording does not say, so it keeps this usual timeout.
   TimeUs calm_us_ = 0;
   bool has_clients_ = false;
+  bool has_flapping_link_ = false;
   RunMoment previous_instant_;  ///< The last event at an earlier time than now().
   TimeUs milestone_us_ = 0;     ///< The time of the latest milestone.
   TimeUs change_us_ = 0;

@@ -1,4 +1,4 @@
-#include "analysis/story/membership_detector.h"
+#include "analysis/account/membership_detector.h"
 
 #include <utility>
 

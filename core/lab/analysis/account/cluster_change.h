@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "analysis/account/records.h"
 #include "analysis/subjects/milestone.h"
 
 namespace paxoscope {
@@ -27,6 +28,10 @@ struct ClusterChange {
   /// Returns whether a message from one of `senders` or to one of `receivers` is on its way to a server that
   /// can handle it, or a disk write is under way. Heartbeats do not count. Requires a simulation.
   [[nodiscard]] bool is_busy(ServerSet senders, ServerSet receivers) const;
+  /// Returns whether the protocol lists the stage in one of its subjects.
+  [[nodiscard]] bool has_stage(Stage stage) const;
+  /// Returns the first index from `first` on at which the server's entry may be known.
+  [[nodiscard]] LogIndex first_known(const ServerFacts& server, LogIndex first) const;
 };
 
 /// The same event, as a change of one server that is running after it.

@@ -1,4 +1,4 @@
-#include "analysis/story/catch_up_detector.h"
+#include "analysis/account/catch_up_detector.h"
 
 #include <algorithm>
 #include <utility>
@@ -19,10 +19,12 @@ bool is_following(const ClusterChange& change, const ServerFacts& server, const 
 
 }  // namespace
 
-CatchUpDetector::ReturnedLog CatchUpDetector::log_of(const ClusterFacts& facts, const ServerFacts& server) {
-  ReturnedLog log{std::max(server.facts.decided, server.disk.gone), {}, server.disk.gone};
+CatchUpDetector::ReturnedLog CatchUpDetector::log_of(const ClusterChange& change, const ServerFacts& server) {
+  ReturnedLog log{change.first_known(server, std::max(server.facts.decided, server.disk.gone) + 1) - 1,
+                  {},
+                  server.disk.gone};
   for (LogIndex index = log.settled + 1; index <= server.disk.length; ++index)
-    log.rest.push_back(facts.identity(server.id, index));
+    log.rest.push_back(change.facts().identity(server.id, index));
   return log;
 }
 
@@ -54,7 +56,7 @@ void CatchUpDetector::update_reach(const ClusterChange& change, const ServerFact
   if (back == 0) return;
   target_ = leader->facts.decided;
   for (const ServerId id : servers_in(back & ~server_bit(leader->id))) {
-    logs_[id] = log_of(facts, *change.running(id));
+    logs_[id] = log_of(change, *change.running(id));
     if (contains(stopped_, id) || !is_following(change, *change.running(id), leader_, target_))
       returning_ |= server_bit(id);
   }

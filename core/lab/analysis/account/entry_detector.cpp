@@ -1,9 +1,9 @@
-#include "analysis/story/entry_detector.h"
+#include "analysis/account/entry_detector.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "analysis/story/story_step.h"
+#include "base/address.h"
 #include "view/lookup.h"
 #include "world/connectivity.h"
 #include "world/world.h"
@@ -43,7 +43,8 @@ Milestone EntryDetector::milestone_of(Stage stage, const FollowedEntry& entry, S
           .detail = EntryDetail{entry.name, entry.index, entry.is_routine}};
 }
 
-void EntryDetector::conclude(const ClusterChange& change, const Epoch& leader, Milestones& found) {
+void EntryDetector::conclude(const ClusterChange& change, const Epoch& leader, Milestones& found,
+                             LogChanges& logs) {
   const FactsStep& step = change.step;
   const ClusterFacts& facts = change.facts();
   const bool is_new_leader = leader_ != leader;
@@ -51,11 +52,14 @@ void EntryDetector::conclude(const ClusterChange& change, const Epoch& leader, M
     awaits_client_ = true;
   const size_t followed_before = followed_.size();
   observe_futures(change, found);
-  for (const ServerId id : servers_in(step.touched & facts.servers())) {
+  const auto observe_log = [&](ServerId id) {
     const ServerFacts server = facts.server(id);
-    observe_losses(change, server, found);
-    observe_additions(change, server, found);
-  }
+    observe_losses(change, server, found, logs);
+    observe_prefix(change, server, logs);
+    observe_additions(change, server, found, logs);
+  };
+  for (const ServerId id : servers_in(step.touched & facts.servers())) observe_log(id);
+  for (const ServerId id : servers_in(step.touched_twins)) observe_log(twin_address(id));
   leader_ = leader;
   for (size_t i = 0; is_new_leader && i < followed_before; ++i) {
     FollowedEntry& entry = followed_[i];
@@ -121,8 +125,8 @@ void EntryDetector::observe_futures(const ClusterChange& change, Milestones& fou
   }
 }
 
-void EntryDetector::observe_losses(const ClusterChange& change, const ServerFacts& server,
-                                   Milestones& found) {
+void EntryDetector::observe_losses(const ClusterChange& change, const ServerFacts& server, Milestones& found,
+                                   LogChanges& logs) {
   const ClusterFacts& facts = change.facts();
   std::map<LogIndex, HeldEntry>& entries = logs_[server.id].entries;
   Milestone routine{.stage = Stage::entry_overwritten, .server = server.id, .servers = server_bit(server.id)};
@@ -135,8 +139,9 @@ void EntryDetector::observe_losses(const ClusterChange& change, const ServerFact
     if (now == entry.identity) continue;
     const bool is_hidden =
         now == 0 && (index <= server.disk.gone || (facts.may_lack_entries() && index <= server.disk.length));
-    const bool is_lost = is_hidden ? is_displaced_at(change.replay, index, entry.identity)
-                                   : !is_chosen_at(change.replay, index, entry.identity);
+    const bool is_lost =
+        !is_twin(server.id) && (is_hidden ? is_displaced_at(change.replay, index, entry.identity)
+                                          : !is_chosen_at(change.replay, index, entry.identity));
     const auto followed = std::find_if(followed_.begin(), followed_.end(), [&](const FollowedEntry& one) {
       return one.index == held->first && one.identity == held->second.identity;
     });
@@ -152,6 +157,7 @@ void EntryDetector::observe_losses(const ClusterChange& change, const ServerFact
       routine.detail = EntryDetail{entry.name, index, true};
       ++routine_count;
     }
+    if (!is_hidden) logs.push_back({LogChange::Kind::removed, server.id, facts.event(), index, index});
     held = entries.erase(held);
   }
   if (routine_count == 0) return;
@@ -159,23 +165,46 @@ void EntryDetector::observe_losses(const ClusterChange& change, const ServerFact
   found.push_back(routine);
 }
 
+void EntryDetector::observe_prefix(const ClusterChange& change, const ServerFacts& server, LogChanges& logs) {
+  using Kind = LogChange::Kind;
+  const ClusterFacts& facts = change.facts();
+  const DiskFacts& disk = server.disk;
+  OpenLog& log = logs_[server.id];
+  const auto note = [&](Kind kind, LogIndex first, LogIndex last) {
+    if (first <= last) logs.push_back({kind, server.id, facts.event(), first, last});
+  };
+  note(Kind::compacted, log.compacted + 1, disk.gone);
+  note(Kind::decided, log.decided + 1, disk.decided);
+  note(Kind::removed, disk.length + 1, std::max(log.decided, std::exchange(log.compacted, disk.gone)));
+  // Only a disabled rule lets a server replace what it has decided. Its whole log is news then.
+  if (facts.world() != nullptr && log.decided > disk.gone && log.decided <= disk.length &&
+      facts.identity(server.id, log.decided) != log.last_decided)
+    for (LogIndex index = disk.gone + 1; index <= log.decided; ++index)
+      logs.push_back(
+          {Kind::stored, server.id, facts.event(), index, index, facts.identity(server.id, index)});
+}
+
 void EntryDetector::observe_additions(const ClusterChange& change, const ServerFacts& server,
-                                      Milestones& found) {
+                                      Milestones& found, LogChanges& logs) {
   const ClusterFacts& facts = change.facts();
   OpenLog& log = logs_[server.id];
   LogIndex first = std::max(std::min(log.decided, server.disk.decided), server.disk.gone) + 1;
   if (!log.entries.empty() && change.catalogue.log_order != LogOrder::per_index)
     first = std::max(first, log.entries.rbegin()->first + 1);
-  if (!server.facts.leads || contains(change.step.introduced, server.id))
-    first = std::max(first, server.disk.decided + 1);
+  // An entry that a follower gets when it is decided already has no way left to follow.
+  const LogIndex first_open =
+      !server.facts.leads || contains(change.step.introduced, server.id) ? server.disk.decided + 1 : 0;
+  if (facts.world() == nullptr) first = change.first_known(server, std::max(first, first_open));
   for (LogIndex index = first; index <= server.disk.length; ++index) {
     const uint64_t identity = facts.identity(server.id, index);
     if (identity == 0 || log.entries.contains(index)) continue;
+    logs.push_back({LogChange::Kind::stored, server.id, facts.event(), index, index, identity});
+    if (index < first_open) continue;
     const EntryName& name = (log.entries[index] = {identity, facts.entry(server.id, index)}).name;
     auto followed = std::find_if(followed_.begin(), followed_.end(), [&](const FollowedEntry& one) {
       return one.index == index && one.identity == identity;
     });
-    if (!server.facts.leads) continue;
+    if (!server.facts.leads || is_twin(server.id)) continue;
     if (followed != followed_.end()) {
       // Its proposer may send it again to a leader that lacks it.
       if (server.facts.leads != leader_ || !std::exchange(followed->is_left_out, false)) continue;
@@ -193,6 +222,7 @@ void EntryDetector::observe_additions(const ClusterChange& change, const ServerF
       found.back().other = proposal->second.server;
   }
   log.decided = server.disk.decided;
+  log.last_decided = log.decided != 0 ? facts.identity(server.id, log.decided) : 0;
   log.entries.erase(log.entries.begin(), log.entries.upper_bound(log.decided));
 }
 
@@ -240,7 +270,7 @@ bool EntryDetector::observe_fate(const ClusterChange& change, FollowedEntry& ent
 void EntryDetector::observe_mark(const ClusterChange& change, ServerId holder, FollowedEntry& entry,
                                  Milestones& found) {
   constexpr uint32_t kMaxSearched = 64;
-  if (find_stage(change.catalogue, Stage::mark_replicated) == nullptr) return;
+  if (!change.has_stage(Stage::mark_replicated)) return;
   const auto count = static_cast<uint32_t>(std::min<LogIndex>(entry.index, kMaxSearched));
   const Observation seen = change.facts().observe({entry.index + 1 - count, count});
   const std::vector<LogCell>& cells = server_of(seen, holder)->cells;

@@ -1,4 +1,4 @@
-#include "analysis/metrics/availability_record.h"
+#include "analysis/account/availability_record.h"
 
 #include <algorithm>
 
@@ -13,6 +13,10 @@ void AvailabilityRecord::observe(const World& world, bool is_disturbed) {
                     .leader = established_leader(world, Connectivity(world, Flapping::as_now))};
   if (next.leader != 0) next.epoch = world.host(next.leader)->facts.leads;
   if (next.leader != 0 && is_placeholder_leader(world, next.leader)) placeholder_ = next.epoch;
+  note(next, is_disturbed);
+}
+
+void AvailabilityRecord::note(const DecidingSpan& next, bool is_disturbed) {
   if (spans_.back().is_start_up && !is_disturbed && (next.leader == 0 || next.epoch == placeholder_)) return;
   // Several events can share a time, and only the state after the last of them lasts.
   if (spans_.back().from_us == next.from_us) spans_.pop_back();
@@ -36,7 +40,9 @@ GapSummary AvailabilityRecord::gaps_until(TimeUs time_us) const {
   for (const DecidingSpan& span : spans_until(time_us)) {
     if (!span.is_gap()) continue;
     ++gaps.count;
-    gaps.longest_us = std::max(gaps.longest_us, std::min(span.to_us, time_us) - span.from_us);
+    const TimeUs length_us = std::min(span.to_us, time_us) - span.from_us;
+    gaps.longest_us = std::max(gaps.longest_us, length_us);
+    gaps.total_us += length_us;
   }
   return gaps;
 }

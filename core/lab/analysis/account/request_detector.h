@@ -5,7 +5,7 @@
 #include <map>
 #include <optional>
 
-#include "analysis/story/cluster_change.h"
+#include "analysis/account/cluster_change.h"
 
 namespace paxoscope {
 

@@ -27,6 +27,7 @@ struct DecidingSpan {
 struct GapSummary {
   uint32_t count = 0;
   TimeUs longest_us = 0;
+  TimeUs total_us = 0;
 };
 
 /// The servers' side of availability. The clients' side, how long their requests waited, is the downtime that
@@ -35,6 +36,8 @@ class AvailabilityRecord {
  public:
   /// Takes in the initial state, or that after an event. `is_disturbed`: there has been a fault.
   void observe(const World& world, bool is_disturbed);
+  /// Does the same without a simulator: `next` says who can decide from its start on.
+  void note(const DecidingSpan& next, bool is_disturbed);
 
   /// Returns the spans that have begun by `time_us`: at least one, without holes, and none of length 0.
   [[nodiscard]] std::span<const DecidingSpan> spans_until(TimeUs time_us) const;

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/story/cluster_change.h"
+#include "analysis/account/cluster_change.h"
 
 namespace paxoscope {
 
@@ -18,7 +18,7 @@ class EntryDetector {
  public:
   /// Call this after each event that may have changed something. `leader` is the highest epoch that has had a
   /// leader.
-  void conclude(const ClusterChange& change, const Epoch& leader, Milestones& found);
+  void conclude(const ClusterChange& change, const Epoch& leader, Milestones& found, LogChanges& logs);
 
  private:
   struct HeldEntry {
@@ -28,6 +28,8 @@ class EntryDetector {
   /// The undecided part of one server's log, as it was last seen.
   struct OpenLog {
     LogIndex decided = 0;
+    uint64_t last_decided = 0;  ///< The identity of that entry, if it is known.
+    LogIndex compacted = 0;
     std::map<LogIndex, HeldEntry> entries;
   };
   struct FollowedEntry {
@@ -50,9 +52,12 @@ class EntryDetector {
 
   /// Returns whether the story follows this entry. It may be asked again about the same one.
   bool admits(const ClusterChange& change, const EntryName& name);
+  void observe_prefix(const ClusterChange& change, const ServerFacts& server, LogChanges& logs);
   void observe_futures(const ClusterChange& change, Milestones& found);
-  void observe_losses(const ClusterChange& change, const ServerFacts& server, Milestones& found);
-  void observe_additions(const ClusterChange& change, const ServerFacts& server, Milestones& found);
+  void observe_losses(const ClusterChange& change, const ServerFacts& server, Milestones& found,
+                      LogChanges& logs);
+  void observe_additions(const ClusterChange& change, const ServerFacts& server, Milestones& found,
+                         LogChanges& logs);
   /// Returns false if there is nothing more to tell of the entry.
   bool observe_fate(const ClusterChange& change, FollowedEntry& entry, Milestones& found);
   void observe_mark(const ClusterChange& change, ServerId holder, FollowedEntry& entry, Milestones& found);

@@ -1,4 +1,4 @@
-#include "analysis/story/cluster_change.h"
+#include "analysis/account/cluster_change.h"
 
 #include <algorithm>
 
@@ -10,6 +10,22 @@ const ServerFacts* ClusterChange::running(ServerId id) const {
   for (const ServerFacts& server : servers)
     if (server.id == id && server.is_running) return &server;
   return nullptr;
+}
+
+bool ClusterChange::has_stage(Stage stage) const {
+  for (const SubjectInfo& subject : catalogue.subjects)
+    for (const StageText& text : subject.stages)
+      if (text.stage == stage) return true;
+  return false;
+}
+
+LogIndex ClusterChange::first_known(const ServerFacts& server, LogIndex first) const {
+  // A trace may report any length, without a single entry.
+  constexpr LogIndex kMaxUnknown = 4096;
+  if (!facts().may_lack_entries() || server.disk.length < first + kMaxUnknown) return first;
+  LogIndex known = server.disk.length + 1;
+  while (known > first && facts().identity(server.id, known - 1) != 0) --known;
+  return known;
 }
 
 bool ClusterChange::is_busy(ServerSet senders, ServerSet receivers) const {

@@ -2,9 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <vector>
 
-#include "analysis/story/cluster_change.h"
+#include "analysis/account/cluster_change.h"
 
 namespace paxoscope {
 
@@ -12,6 +13,10 @@ namespace paxoscope {
 /// message is left that could help any, or when a candidate starts again.
 class ElectionDetector {
  public:
+  /// Call this first, if the event has delivered a message.
+  void note_vote(const ClusterChange& change, const MessageFacts& message);
+  /// Call this next, for each server or twin that the event has touched.
+  void note_leadership(const ClusterFacts& facts, const ServerFacts& server);
   /// Call this for each server that an event has changed, and then conclude().
   void observe(const ServerChange& change, Milestones& found);
   void conclude(const ClusterChange& change, Milestones& found);
@@ -20,16 +25,27 @@ class ElectionDetector {
   [[nodiscard]] const Epoch& leader() const { return leader_; }
   /// Returns the number of the election that is open or comes next.
   [[nodiscard]] uint32_t election() const { return election_; }
+  [[nodiscard]] std::span<const Takeover> takeovers() const { return takeovers_; }
 
  private:
   struct Candidacy {
     Epoch epoch;
     ServerId starter = 0;  ///< It differs from the epoch's owner where members lead in turn.
     bool is_poll = false;
-    ServerSet supporters = 0;  ///< The owner, and those whose support has reached it.
+    ServerSet supporters = 0;  ///< Its starter if that is the owner, and the granted replies to a poll.
     ServerSet opponents = 0;
   };
 
+  /// The latest promise or vote of one server that has reached another.
+  struct Vote {
+    ServerId from = 0;
+    ServerId to = 0;
+    Epoch epoch;
+  };
+
+  /// Returns the servers whose support for `epoch` has reached `candidate`.
+  [[nodiscard]] ServerSet voters(ServerId candidate, const Epoch& epoch) const;
+  [[nodiscard]] ServerSet supporters(const Candidacy& candidacy) const;
   void observe_heartbeats(const ServerChange& change, Milestones& found);
   void observe_campaign(const ServerChange& change, Milestones& found);
   void observe_new_leader(const ServerChange& change, Milestones& found);
@@ -39,6 +55,9 @@ class ElectionDetector {
   [[nodiscard]] ServerSet standing(const ClusterChange& change, bool in_polls) const;
   void add(Milestone milestone, Milestones& found) const;
 
+  std::vector<Takeover> takeovers_;
+  std::vector<size_t> leading_;  ///< The positions of those that have not ended.
+  std::vector<Vote> votes_;
   Epoch leader_;
   Epoch supported_;  ///< The latest one that a majority has joined.
   uint32_t election_ = 1;

@@ -1,4 +1,4 @@
-#include "analysis/story/request_detector.h"
+#include "analysis/account/request_detector.h"
 
 #include <algorithm>
 #include <utility>
