@@ -370,7 +370,8 @@ size_t observed_answer(const Prediction& prediction, Run& run, uint64_t last_eve
         next = &span;
     return static_cast<size_t>(std::find_if(prediction.options.begin(), prediction.options.end(),
                                             [&](const Prediction::Option& option) {
-                                              return option.server == (next != nullptr ? next->server : 0);
+                                              return next != nullptr ? contains(option.servers, next->server)
+                                                                     : option.servers == 0;
                                             }) -
                                prediction.options.begin());
   }
@@ -410,6 +411,11 @@ TEST_CASE("prediction: the key of each question is what the run then does") {
         const std::optional<Prediction> prediction = predict(story, run->observe({1, 256}), view);
         if (!prediction) continue;
         INFO("seed ", seed, ", event ", step.event, ": ", prediction->question);
+        ServerSet offered = 0;
+        for (const Prediction::Option& option : prediction->options) offered |= option.servers;
+        if (prediction->topic == Prediction::Topic::leader)
+          CHECK(offered == Connectivity(run->world()).running());
+        CHECK(prediction->options.size() <= kMaxAnswers);
         const auto action =
             std::find_if(story.steps().begin(), story.steps().end(), [&](const StoryStep& later) {
               return later.event > step.event && later.find(Stage::action) != nullptr;

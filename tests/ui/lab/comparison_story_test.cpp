@@ -111,7 +111,7 @@ TEST_CASE("vote: the tally stays from the question until the step after its answ
     lab.check_layout();
   }
   CHECK(lab.value("Answer: It is decided") == "correct");
-  CHECK(lab.value("Votes for Another entry takes its place") == "1");
+  CHECK(lab.value("Votes for It is deleted or replaced") == "1");
   lab.press("Next");
   CHECK(lab.find("Answer: It is decided") == nullptr);
 }

@@ -46,7 +46,7 @@ class Predictor {
       : phrases_(phrases_of(story.run())), seen_(seen), horizon_(story, seen.event.number) {}
 
   [[nodiscard]] std::optional<Prediction> about_leader() const {
-    constexpr size_t kMaxServerOptions = 4;
+    constexpr uint32_t kMaxServerOptions = 5;
     const Milestone* elected = first_new_leader(horizon_);
     const bool has_failed_election =
         first_with(horizon_.ahead, {Stage::campaign_failed, Stage::quorum_lost}) != nullptr;
@@ -62,14 +62,18 @@ class Predictor {
     Prediction prediction{Prediction::Topic::leader,
                           concat("If nobody acts, who will be elected ", phrases_.words.leader, " next?"),
                           {}};
-    const ServerId winner = elected != nullptr ? elected->server : 0;
-    for (const ServerView& server : seen_.servers) {
-      const size_t reserved = winner > server.id ? 1 : 0;
-      if (server.id != winner &&
-          (server.status != ServerStatus::up || prediction.options.size() + reserved >= kMaxServerOptions))
-        continue;
-      if (server.id == winner) prediction.right = prediction.options.size();
-      prediction.options.push_back({phrases_.name(server.id), server.id});
+    // The options must not depend on the winner, or they would give it away. A large cluster's are groups.
+    ServerSet running = 0;
+    for (const ServerView& server : seen_.servers)
+      if (server.status == ServerStatus::up) running |= server_bit(server.id);
+    if (elected != nullptr && !contains(running, elected->server)) return std::nullopt;
+    const uint32_t group_size = (count_of(running) + kMaxServerOptions - 1) / kMaxServerOptions;
+    for (const ServerId id : servers_in(running)) {
+      if (place_in(running, id) % group_size == 0) prediction.options.emplace_back();
+      Prediction::Option& option = prediction.options.back();
+      append_item(option.words, " or ", phrases_.name(id));
+      option.servers |= server_bit(id);
+      if (elected != nullptr && id == elected->server) prediction.right = prediction.options.size() - 1;
     }
     if (elected == nullptr) prediction.right = prediction.options.size();
     if (elected != nullptr) prediction.answering_event = elected->event;
@@ -99,16 +103,15 @@ class Predictor {
                     (loss != nullptr || first_with(horizon_.past, {Stage::entry_stuck}, command) == nullptr);
       if (!is_clear) continue;
       const Milestone* answer = decision != nullptr ? decision : loss;
-      return Prediction{Prediction::Topic::entry,
-                        concat("If nobody acts, what becomes of the entry ", command, "?"),
-                        {{concat("It is ", phrases_.words.final)},
-                         {"Another entry takes its place"},
-                         {"Neither: it waits"}},
-                        decision != nullptr ? 0U
-                        : loss != nullptr   ? 1U
-                                            : 2U,
-                        answer != nullptr ? std::optional(answer->event) : std::nullopt,
-                        command};
+      return Prediction{
+          Prediction::Topic::entry,
+          concat("If nobody acts, what becomes of the entry ", command, "?"),
+          {{concat("It is ", phrases_.words.final)}, {"It is deleted or replaced"}, {"Neither: it waits"}},
+          decision != nullptr ? 0U
+          : loss != nullptr   ? 1U
+                              : 2U,
+          answer != nullptr ? std::optional(answer->event) : std::nullopt,
+          command};
     }
     return std::nullopt;
   }

@@ -14,7 +14,7 @@ struct Prediction {
   enum class Topic : uint8_t { leader, entry, future, answering_sides, leader_changing_sides };
   struct Option {
     std::string words;
-    ServerId server = 0;  ///< The one that it names, if it does.
+    ServerSet servers = 0;  ///< Those that it names.
   };
 
   Topic topic = Topic::leader;
