@@ -70,6 +70,9 @@ enum class Stage : uint8_t {
   joined,                   ///< The servers {set} have that log, and take part in configuration {c}.
   change_unheard,           ///< The servers {set} are out of reach of all that know configuration {c}.
   change_abandoned,         ///< {s} has stopped leading before it could change the members to {set}.
+  change_learned,  ///< The servers {set}, which were cut off when configuration {c} began, have heard of it.
+                   ///< {s} is the latest, and {o} has told it.
+  partition_bridged,  ///< The new servers {set} have links to every side of a partition.
 
   rest,  ///< Nothing new happens any more. It is always the last.
 };

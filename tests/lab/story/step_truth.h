@@ -12,6 +12,7 @@
 #include "view/fields.h"
 #include "view/lookup.h"
 #include "view/named_text.h"
+#include "world/connectivity.h"
 
 namespace paxoscope::story_test {
 
@@ -89,7 +90,8 @@ inline bool is_borne_out(const Milestone& milestone, const Observation& seen, co
       return all_named(is_in_epoch);
     case Stage::caught_up:
       return all_named([&](const ServerView& one) {
-        return one.role == Role::follower && one.decided_index >= milestone.index();
+        return (one.role == Role::follower || one.role_id == RoleId::learner) &&
+               one.decided_index >= milestone.index();
       });
     case Stage::leader_established:
     case Stage::leaders_repeat:
@@ -173,6 +175,17 @@ inline bool is_borne_out(const Milestone& milestone, const Observation& seen, co
     case Stage::change_unheard:
       return all_named([&](const ServerView& one) {
         return one.configuration != milestone.as<MembersDetail>().configuration;
+      });
+    case Stage::change_learned:
+      return milestone.other != milestone.server && server_of(seen, milestone.other) != nullptr &&
+             all_named([&](const ServerView& one) {
+               std::vector<Configuration> known;
+               world.host(one.id)->storage().configurations(known);
+               return one.joining != 0 || known.size() > 1;
+             });
+    case Stage::partition_bridged:
+      return std::all_of(seen.servers.begin(), seen.servers.end(), [&](const ServerView& one) {
+        return one.id == milestone.server || link_works(world, milestone.server, one.id);
       });
     case Stage::change_abandoned:
       return !server->leads;

@@ -216,7 +216,7 @@ TEST_CASE("story: random users reach rest, miss nothing, and read only what is t
   std::set<Stage> stages;
   for (uint64_t seed = 1; seed <= effort(5000, 300, 150); ++seed) play_random_user(seed, stages);
   // The deep run meets every stage but a script's remark and a violation. A sample misses a few rare ones.
-  CHECK(stages.size() + effort(2, 8, 8) >= static_cast<size_t>(Stage::rest) + 1);
+  CHECK(stages.size() + effort(2, 10, 10) >= static_cast<size_t>(Stage::rest) + 1);
 }
 
 }  // namespace paxoscope::story_test

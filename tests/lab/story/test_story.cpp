@@ -243,6 +243,36 @@ TEST_CASE("story: a server that catches up by a snapshot is said to") {
   }
 }
 
+TEST_CASE("story: a repair says who has sent what, and after how many refusals") {
+  for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
+    CAPTURE(std::string(protocol));
+    StoryReader reader = settled_cluster(protocol);
+    act_and_read(reader, {"crash E", "propose A y=2", "propose A z=3"});
+    check_tells(act_and_read(reader, {"restart E"}), {"A has sent E 2 entries, from index 2."});
+  }
+  StoryReader growing = settled_cluster("raft");
+  check_tells(act_and_read(growing, {"spare F", "reconfigure A,B,C,D,E,F"}),
+              {"F is a new server. F has refused ", "A has sent F 2 entries, from index 1."});
+  StoryReader lagging = settled_cluster("raft");
+  act_and_read(lagging, {"crash D", "crash E", "crash C", "restart C"});
+  act_and_read(lagging, {"propose A y=2"});
+  check_tells(act_and_read(lagging, {"crash A", "restart E"}),
+              {" wins term ", "E has refused ", " has sent E 1 entry, for index 2."});
+}
+
+TEST_CASE("story: a new server reaches both sides of a partition, and brings the far side the news") {
+  StoryReader reader = settled_cluster("omnipaxos");
+  act_and_read(reader, {"partition A,B,C|D,E"});
+  for (const char* action : {"spare F", "reconfigure A,B,C,D,F"}) REQUIRE(reader.try_action(action));
+  check_tells({reader.tell(reader.run().observe({})).reason}, {"the partition does not cut its links"});
+  check_tells(reader.read_to_rest(),
+              {"D has heard of the membership change. The news has reached D through F.",
+               "D and E have heard of the membership change."});
+  StoryReader bridged = settled_cluster("omnipaxos");
+  for (const char* action : {"cut A-B", "spare F"}) REQUIRE(bridged.try_action(action));
+  CHECK(bridged.current()->find(Stage::partition_bridged) == nullptr);
+}
+
 TEST_CASE("story: a follower that keeps an entry which its leader lacks has not caught up") {
   StoryReader reader = settled_cluster("raft");
   act_and_read(reader, {"partition A,B|C,D,E", "propose B z=3"});

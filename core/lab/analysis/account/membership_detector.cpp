@@ -6,6 +6,13 @@
 #include "world/world.h"
 
 namespace paxoscope {
+namespace {
+
+bool knows_of(const ClusterFacts& facts, const ServerFacts& server, ConfigurationId configuration) {
+  return server.facts.joins >= configuration || facts.newest_configuration(server.id).id >= configuration;
+}
+
+}  // namespace
 
 void MembershipDetector::observe(const ServerChange& change, Milestones& found) {
   const ServerFacts &before = change.before, &server = change.after;
@@ -48,6 +55,11 @@ void MembershipDetector::observe(const ServerChange& change, Milestones& found) 
     joined_ = 0;
     if (awaits_commit_) {
       concerned_ = previous.members | previous.outgoing | next.members;
+      herald_ = server.id;
+      unheard_ = learned_ = 0;
+      informants_.clear();
+      if (facts.world() != nullptr)
+        distant_ = (previous.members | previous.outgoing) & ~Connectivity(*facts.world()).heard_by(herald_);
       add(Stage::configuration_begun, next.id, next.members);
     } else {
       add(Stage::learners_added, next.id, new_learners);
@@ -95,7 +107,49 @@ void MembershipDetector::conclude(const ClusterChange& change, Milestones& found
   }
   if (change.facts().world() == nullptr) return;
   observe_request(change, found);
+  observe_latecomers(change, found);
   observe_spread(change, found);
+  if (change.step.action && change.step.action->kind == ActionKind::add_spare) observe_spare(change, found);
+}
+
+void MembershipDetector::observe_latecomers(const ClusterChange& change, Milestones& found) {
+  for (const ServerId id : servers_in((distant_ | unheard_) & ~learned_ & change.step.touched)) {
+    const ServerFacts* server = change.running(id);
+    // A slow disk stores the news in a later event.
+    if (const std::optional<MessageFacts>& news = change.step.delivered;
+        news && news->to == id && !news->type.empty())
+      if (const ServerFacts sender = change.facts().server(news->from);
+          knows_of(change.facts(), sender, newest_.id))
+        informants_[id] = sender.id;
+    if (server == nullptr || !informants_.contains(id) || !knows_of(change.facts(), *server, newest_.id))
+      continue;
+    distant_ &= ~server_bit(id);
+    // A server that is back in reach is told by its repair.
+    if (!contains(unheard_, id) && link_works(*change.facts().world(), herald_, id)) continue;
+    learned_ |= server_bit(id);
+    found.push_back({.stage = Stage::change_learned,
+                     .server = id,
+                     .other = informants_[id],
+                     .servers = learned_,
+                     .detail = MembersDetail{newest_.id}});
+  }
+}
+
+void MembershipDetector::observe_spare(const ClusterChange& change, Milestones& found) {
+  const Connectivity network(*change.facts().world());
+  const ServerId spare = change.step.action->a;
+  const ServerSet spares = change.running_where(
+      [](const ServerFacts& server) { return server.facts.standing == Standing::spare; });
+  const ServerSet others = network.running() & ~spares;
+  ServerSet side = server_bit(first_of(others));
+  for (ServerSet before = 0; std::exchange(before, side) != side;)
+    for (const ServerId id : servers_in(others))
+      if ((network.peers_of(id) & side) != 0) side |= server_bit(id);
+  if (side != others && (others & ~network.peers_of(spare)) == 0)
+    found.push_back({.stage = Stage::partition_bridged,
+                     .server = spare,
+                     .servers = server_bit(spare),
+                     .detail = MembersDetail{}});
 }
 
 void MembershipDetector::observe_request(const ClusterChange& change, Milestones& found) {
@@ -118,15 +172,15 @@ void MembershipDetector::observe_request(const ClusterChange& change, Milestones
 void MembershipDetector::observe_spread(const ClusterChange& change, Milestones& found) {
   if (concerned_ == 0 || !newest_.committed || change.is_busy(concerned_, concerned_)) return;
   const Connectivity network(*change.facts().world());
-  ServerSet in_reach = change.running_where([&](const ServerFacts& server) {
-    return server.facts.joins != 0 || change.facts().newest_configuration(server.id).id >= newest_.id;
-  });
+  ServerSet in_reach = change.running_where(
+      [&](const ServerFacts& server) { return knows_of(change.facts(), server, newest_.id); });
   for (ServerSet before = 0; std::exchange(before, in_reach) != in_reach;)
     for (const ServerId id : servers_in(network.running()))
       if ((network.heard_by(id) & in_reach) != 0) in_reach |= server_bit(id);
-  if (const ServerSet unaware = std::exchange(concerned_, 0) & network.running() & ~in_reach)
+  unheard_ = std::exchange(concerned_, 0) & network.running() & ~in_reach;
+  if (unheard_ != 0)
     found.push_back(
-        {.stage = Stage::change_unheard, .servers = unaware, .detail = MembersDetail{newest_.id}});
+        {.stage = Stage::change_unheard, .servers = unheard_, .detail = MembersDetail{newest_.id}});
 }
 
 }  // namespace paxoscope

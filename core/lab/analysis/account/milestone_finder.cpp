@@ -45,7 +45,7 @@ MilestoneFinder::MilestoneFinder(const ObservedRun& run, const SubjectCatalogue&
   const FactsStep step{.touched = replay().facts().servers()};
   observe_servers(step, initial);
   const ClusterChange change{catalogue, replay(), step, servers_};
-  catch_ups_.conclude(change, elections_.leader(), initial);
+  repairs_.conclude(change, elections_.leader(), initial);
   entries_.conclude(change, elections_.leader(), initial, logs);
   update_pace();
   update_availability(change);
@@ -144,7 +144,7 @@ bool MilestoneFinder::advance(Milestones& found, LogChanges& logs) {
   if (step->delivered) elections_.note_vote(change, *step->delivered);
   const bool has_changed = observe_servers(*step, found);
   elections_.conclude(change, found);
-  catch_ups_.conclude(change, elections_.leader(), found);
+  repairs_.conclude(change, elections_.leader(), found);
   entries_.conclude(change, elections_.leader(), found, logs);
   membership_.conclude(change, found);
   update_availability(change);

@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "analysis/account/availability_record.h"
-#include "analysis/account/catch_up_detector.h"
 #include "analysis/account/election_detector.h"
 #include "analysis/account/entry_detector.h"
 #include "analysis/account/membership_detector.h"
+#include "analysis/account/repair_detector.h"
 #include "analysis/account/request_detector.h"
 #include "analysis/facts/observed_run.h"
 #include "base/copied.h"
@@ -54,7 +54,7 @@ class MilestoneFinder {
   Copied<RunReplay> replay_;
   std::vector<ServerFacts> servers_;
   ElectionDetector elections_;
-  CatchUpDetector catch_ups_;
+  RepairDetector repairs_;
   EntryDetector entries_;
   MembershipDetector membership_;
   RequestDetector requests_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "analysis/story/claim_kinds.h"
+#include "analysis/story/repair_text.h"
 #include "analysis/story/request_text.h"
 #include "analysis/story/standing_text.h"
 #include "world/describe_names.h"
@@ -147,12 +148,13 @@ class ReasonWriter {
   void caught_up() {
     using namespace claims;
     const auto& repair = milestone_.as<RepairDetail>();
-    if (repair.missed > 0)
+    const bool is_back = repair.occasion == RepairDetail::Occasion::comeback;
+    if (is_back && repair.missed > 0)
       said_.say(kHadMissed, {.server = milestone_.server, .other = milestone_.other, .count = repair.missed});
-    if (repair.snapshot) said_.say(kInstalledSnapshot, {milestone_.server, repair.snapshot->from});
+    said_.add(describe_repair(milestone_));
     say(kFollowsInEpoch);
     if (repair.index > 0) say(kKnowsDecided, Join::and_clause);
-    if (repair.missed == 0 && repair.index > 0) say(kLogWasComplete);
+    if (is_back && repair.missed == 0 && repair.index > 0) say(kLogWasComplete);
     const ServerId holder = first_of(holders_of_leftovers());
     if (holder == 0) return;
     const LogIndex index = first_leftover(holder);

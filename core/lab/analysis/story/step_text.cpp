@@ -4,6 +4,7 @@
 
 #include "analysis/availability/progress_check.h"
 #include "analysis/story/claim_kinds.h"
+#include "analysis/story/repair_text.h"
 #include "analysis/story/standing_text.h"
 #include "analysis/story/step_reasons.h"
 #include "analysis/subjects/adoption.h"
@@ -192,6 +193,7 @@ StepClaims claims_of_event(const StepMoment& moment, const StoryStep& step, cons
     said.reason.add(aside_sentence(moment, {milestone, event, logs}, leading, setting.view));
     if (milestone.stage == Stage::campaign_failed || milestone.stage == Stage::entry_stuck)
       said.reason.add(*particular_reason(moment, milestone));
+    if (milestone.stage == Stage::caught_up) said.reason.add(describe_repair(milestone));
   }
   return said;
 }

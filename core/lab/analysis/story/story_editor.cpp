@@ -66,6 +66,7 @@ bool covers(const Milestone& later, const Milestone& earlier) {
     case Stage::caught_up:
     case Stage::fetch_started:
     case Stage::joined:
+    case Stage::change_learned:
       return later.stage == earlier.stage;
     default:
       return false;

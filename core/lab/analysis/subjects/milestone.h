@@ -46,9 +46,21 @@ struct StepDownDetail {
 
 /// For Stage::caught_up.
 struct RepairDetail {
+  enum class Occasion : uint8_t {
+    comeback,  ///< {s} was down, paused or cut off.
+    new_server,
+    new_leader,  ///< {o} has taken over, and found that it could not just append to {s}'s log.
+  };
+
+  Occasion occasion = Occasion::comeback;
+  uint64_t began_event = 0;
   LogIndex index = 0;                         ///< {i}: how far {s} has decided.
   LogIndex missed = 0;                        ///< How many of those entries its log had lacked.
   std::optional<MessageFacts> snapshot = {};  ///< What it has installed.
+  ServerId source = 0;                        ///< Who has sent it entries; 0 if that is not known.
+  LogIndex sent = 0;  ///< How many it has stored since the repair began, besides the snapshot.
+  LogIndex first_sent = 0;
+  uint32_t refusals = 0;  ///< How many of {o}'s messages it has refused meanwhile.
 };
 
 /// For the stages of an entry's way to its decision, and for Stage::first_decision.
