@@ -6,6 +6,13 @@
 
 namespace paxoscope {
 
+struct BallotFacts;  // replica/ballot_facts.h
+struct Command;      // replica/command.h
+template <class T>
+class Durable;  // replica/replica.h
+template <class T>
+class Replica;  // replica/replica.h
+
 /// Each subject has a view of its own in the lab.
 enum class Subject : uint8_t { election, leader_change, logs, futures, reconfiguration, count };
 
@@ -61,6 +68,23 @@ enum class Stage : uint8_t {
   mark_replicated,     ///< {e} is chosen, and carries {n} as the low-water mark of its proposer {o}.
   shadow_cleaned,  ///< The servers {set} have decided {e}, so {o}'s shadow entries below {n} are released.
 
+  ballot_started,   ///< The proposer {s} sends Prepare for {b} to the acceptors {set}.
+  ballot_promised,  ///< The acceptors {set}, a quorum, have promised {s}'s ballot {b}.
+  ballot_refused,   ///< The acceptor {o} is the first to refuse {s}'s ballot {b}.
+  ballot_stuck,     ///< No message can complete the phase of {s}'s ballot {b}. It has replies from {set}.
+  value_picked,     ///< {s} begins phase 2 of {b}, with promises from {set}. {o}, if any, reported the value.
+  value_chosen,     ///< The acceptors {set} have accepted a value in {b}, which no server may know yet.
+  value_learned,    ///< The servers {set} have learned a value. {s} is the latest, and {o}, if any, told it.
+  proposal_ended,   ///< {s} answers a proposal or a read, or has crashed.
+  ballots_repeat,   ///< {s} starts {b}, the first of many ballots of {set} that choose nothing.
+
+  query_started,         ///< The coordinator {s} asks for the timestamps of a register.
+  store_started,         ///< {s} has replies from {set}, and sends out a value with the timestamp {b}.
+  value_stored,          ///< The servers {set}, a quorum, have stored that value, which {s} may not know yet.
+  operation_stuck,       ///< No message can complete the phase of {s}'s operation. It has replies from {set}.
+  operation_unanswered,  ///< {s} has crashed, or the client of an operation times out.
+  operation_ended,       ///< {s} answers an operation.
+
   learners_added,           ///< {s} appends a configuration in which {set} are learners.
   change_appended,          ///< {s} appends the entry, at index {i}, that leads to the members {set}.
   change_chosen,            ///< The servers {set} have accepted that entry, so it is chosen.
@@ -102,13 +126,21 @@ enum class LogOrder : uint8_t {
   per_index,       ///< The leader takes the value with the highest epoch at each index.
 };
 
+/// What a story is about. Without a leader, Subject::logs is the only subject, and shows what the servers
+/// store.
+enum class Storyline : uint8_t {
+  led_log,    ///< Leaders are elected, and replicate a log.
+  one_value,  ///< Proposers run ballots until one value is chosen.
+  registers,  ///< Coordinators query a quorum, and then store on one.
+};
+
 struct SubjectCatalogue {
   std::span<const SubjectInfo> subjects;
-  LogOrder log_order;
-  const char* epoch_heading;      ///< For the epoch that a server has joined: "Promised".
-  const char* log_epoch_heading;  ///< For the epoch by which logs are compared. Null for LogOrder::per_index.
-  const char* support_type;       ///< The type of the message with which a server supports a new leader.
-  const char* support_word;       ///< What such a server has done: "Voted".
+  LogOrder log_order = LogOrder::last_entry;
+  const char* epoch_heading = "";           ///< For the epoch that a server has joined: "Promised".
+  const char* log_epoch_heading = nullptr;  ///< For the epoch by which logs are compared, if there is one.
+  const char* support_type = "";  ///< The type of the message with which a server supports a new leader.
+  const char* support_word = "";  ///< What such a server has done: "Voted".
   const char* request_type = "";  ///< The type of the message that asks for it; empty if there is none.
   const char* poll_type = "";     ///< The same for a poll before an election, which binds nobody.
   const char* poll_reply_type = "";
@@ -121,6 +153,11 @@ struct SubjectCatalogue {
   const char* epoch_variable = "";
   const char* decided_variable = "";
   const char* accepted_variable = "";  ///< Empty unless a trace reports the accepted ballot.
+  Storyline storyline = Storyline::led_log;
+  /// With Storyline::one_value: returns a server's facts. `running` is null while the server is down.
+  BallotFacts (*ballot_facts)(const Durable<Command>& disk, const Replica<Command>* running) = nullptr;
+
+  [[nodiscard]] bool has_leader() const { return storyline == Storyline::led_log; }
 };
 
 }  // namespace paxoscope

@@ -67,6 +67,8 @@ class Paxos {
   Phase phase() const { return proposer_.phase(); }
   /// Returns the proposer's running ballot, or its last one.
   const Ballot& ballot() const { return proposer_.ballot(); }
+  /// Returns the value of that ballot, once its phase 2 has begun.
+  const Command& proposed() const { return proposer_.value(); }
   /// Returns the acceptors that have replied to the proposer in this phase.
   ServerSet answered() const { return proposer_.replied(); }
   const std::vector<Request>& requests() const { return proposer_.requests(); }

@@ -4,6 +4,7 @@
 #include "kinds/kinds.h"
 #include "paxos/paxos.h"
 #include "paxos/stall_rules.h"
+#include "paxos/subjects.h"
 #include "replica/further_invariants.h"
 #include "replica/coded.h"
 #include "replica/initial_state.h"
@@ -133,7 +134,8 @@ class PaxosProtocol final : public CodedProtocol<Command, paxos::Message, PaxosD
                                     .message_classes = kClasses,
                                     .sends_to_itself = false,
                                     .further_invariants = kChosenInvariants,
-                                    .stall_rules = paxos::kStallRules};
+                                    .stall_rules = paxos::kStallRules,
+                                    .subjects = &paxos::kSubjects};
     return kInfo;
   }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<PaxosDurable>(paxos::Paxos::State()); }

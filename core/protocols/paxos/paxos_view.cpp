@@ -2,6 +2,7 @@
 #include "base/text.h"
 #include "paxos/factory.h"
 #include "paxos/paxos_replica.h"
+#include "replica/ballot_facts.h"
 #include "view/describe_text.h"
 #include "view/fields.h"
 #include "view/message_text.h"
@@ -179,6 +180,25 @@ void PaxosReplica::describe(const LogWindow& window, ServerView& view) const {
   if (window.first > 1) view.cells.clear();
   if (const uint32_t ticks = server_.ticks_to_next_timer(); ticks != UINT32_MAX)
     view.timers.push_back({"resend", TimerKind::resend, ticks * tick_us_, config.resend_ticks * tick_us_});
+}
+
+BallotFacts paxos::ballot_facts(const Durable<Command>& disk, const Replica<Command>* running) {
+  const Values& values = static_cast<const PaxosDurable&>(disk).values();
+  BallotFacts facts{values.roles, epoch_of(values.promised), epoch_of(values.accepted), values.value,
+                    values.decided ? std::optional(values.decision) : std::nullopt};
+  if (running == nullptr) return facts;
+  const Paxos& server = static_cast<const PaxosReplica*>(running)->server();
+  facts.phase = server.phase() == Phase::preparing   ? BallotPhase::preparing
+                : server.phase() == Phase::accepting ? BallotPhase::accepting
+                : server.phase() == Phase::refused   ? BallotPhase::refused
+                                                     : BallotPhase::idle;
+  facts.ballot = epoch_of(server.ballot());
+  facts.replied = server.answered();
+  facts.proposed = server.proposed();
+  for (const QueuedRequest& request : server.requests())
+    if (!request.reads && !facts.own_value) facts.own_value = request.value;
+  facts.quorums = {server.config().promises, server.config().accepts};
+  return facts;
 }
 
 const Protocol<Command>* new_paxos() {

@@ -52,6 +52,7 @@ class Proposer {
   [[nodiscard]] Phase phase() const { return phase_; }
   [[nodiscard]] const RetryTimer& timer() const { return timer_; }
   [[nodiscard]] const Ballot& ballot() const { return ballot_; }
+  [[nodiscard]] const Command& value() const { return value_; }
   [[nodiscard]] ServerSet replied() const { return replied_; }
   [[nodiscard]] const std::vector<QueuedRequest>& requests() const { return requests_.waiting(); }
   void move_results_to(std::vector<News<Command>>& out) { requests_.move_results_to(out); }

@@ -18,6 +18,10 @@
 
 namespace paxoscope {
 
+namespace quorum_register {
+extern const SubjectCatalogue kSubjects;  ///< For ProtocolInfo::subjects.
+}
+
 struct RegisterKey {
   ShortText text;
 
@@ -184,7 +188,8 @@ class RegisterProtocol final : public CodedProtocol<Command, RegisterMessage, Re
               .textbook = &quorum_register::textbook(local_reads),
               .message_classes = kClasses,
               .sends_to_itself = false,
-              .stall_rules = quorum_register::kStallRules} {}
+              .stall_rules = quorum_register::kStallRules,
+              .subjects = &quorum_register::kSubjects} {}
 
   const ProtocolInfo& info() const override { return info_; }
   std::unique_ptr<Durable<Command>> empty() const override { return std::make_unique<RegisterDurable>(RegisterStorage(true)); }

@@ -388,7 +388,8 @@ TEST_CASE("story: a protocol without subjects has none, and says which have one"
       required(Run::create(required(load_scenario(builtin_text("lab"), "lab")), {"pbft", 1, {}}));
   const Result<ToldStory> told = tell_story(*run, run->end_us());
   REQUIRE_FALSE(told);
-  CHECK(told.error().text.find("only OmniPaxos, Raft, Multi-Paxos and VR") != std::string::npos);
+  CHECK(told.error().text.find("only OmniPaxos, Raft, Paxos, Multi-Paxos, VR and Register") !=
+        std::string::npos);
 }
 
 }  // namespace paxoscope::story_test

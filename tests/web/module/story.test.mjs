@@ -11,6 +11,14 @@ test('story() equals the command line\'s, and does not move the run', () => {
   run.delete();
 });
 
+test('story() tells of Paxos and the register', () => {
+  for (const [name, headline] of [['paxos-one-value', 'tea is chosen.'], ['register', 'C answers get x with 1.']]) {
+    const run = Simulation.fromBuiltin(name, {seed: 1});
+    assert.ok(run.story().some((step) => step.headline === headline));
+    run.delete();
+  }
+});
+
 test('story() includes the user\'s actions, and refuses a protocol without a story', () => {
   const run = Simulation.fromBuiltin('lab', {protocol: 'raft'});
   run.runUntil(1_000_000);

@@ -8,6 +8,7 @@
 #include "engine/file/setup_edit.h"
 #include "engine/file/writer.h"
 #include "engine/run/experiment_file.h"
+#include "protocols.h"
 #include "ui/chrome/lab_menu.h"
 #include "view/named_text.h"
 
@@ -127,34 +128,107 @@ constexpr Demonstration kDemonstrations[] = {
      replace_server},
 };
 
-Scenario scenario_with_steps(std::string_view title, uint32_t servers, const std::string& steps) {
+DemonstrationScript choose_value(uint32_t /*servers*/) {
+  return {script_step("1003ms", {"propose A x=1"})};
+}
+
+/// Returns the steps in which A's phase 2 of `command` reaches only B before A crashes.
+std::string interrupt_phase_two(const char* command, uint32_t servers) {
+  return script_step("1003ms", {concat("propose A ", command)}) +
+         script_step("1028ms", {partition_off(2, servers)}) + script_step("1038ms", {"crash A", "heal all"});
+}
+
+DemonstrationScript adopt_value(uint32_t servers) {
+  if (servers < 3) return choose_value(servers);
+  return {interrupt_phase_two("x=1", servers) + script_step("1103ms", {"propose C y=2"}),
+          "A has proposed x=1 and crashed. Its Accept had reached only B. Now C wants y=2 to be chosen. "
+          "Which value will it propose?"};
+}
+
+DemonstrationScript rival_proposers(uint32_t servers) {
+  return {script_step("1003ms", {"propose A x=1", servers > 1 ? "propose B y=2" : ""})};
+}
+
+DemonstrationScript write_and_read(uint32_t servers) {
+  return {script_step("1003ms", {"propose A x=2"}) +
+          script_step("1103ms", {concat("propose ", server_label(servers), " get x")})};
+}
+
+DemonstrationScript half_finished_write(uint32_t servers) {
+  if (servers < 3) return write_and_read(servers);
+  return {
+      interrupt_phase_two("x=2", servers) + script_step("1103ms", {"propose C get x"}),
+      "A has crashed in the middle of the write x=2, which had reached only B. Now C reads x. Which value "
+      "will it return?"};
+}
+
+DemonstrationScript read_in_isolation(uint32_t servers) {
+  if (servers < 3) return write_and_read(servers);
+  const std::string reader = server_label(servers);
+  return {script_step("1003ms", {"isolate " + reader, "propose A x=2"}) +
+              script_step("1103ms", {concat("propose ", reader, " get x")}) +
+              script_step("1603ms", {"heal all"}),
+          concat(reader, " is cut off, and has missed the write x=2. Now it is asked for x.")};
+}
+
+constexpr Storyline kOneValue = Storyline::one_value, kRegisters = Storyline::registers;
+
+constexpr Demonstration kOneValueDemonstrations[] = {
+    {"Your cluster", "", Subject::logs, kDemonstrationStartUs, settled_start, kDemonstrationStartUs,
+     kOneValue},
+    {"Choose a value", "See one ballot go through both phases.", Subject::logs, 1'003'000, choose_value,
+     kDemonstrationStartUs, kOneValue},
+    {"Adopt a value", "See why a proposer gives up its own.", Subject::logs, 1'103'000, adopt_value,
+     1'103'000, kOneValue},
+    {"Propose two values at once", "See one ballot refused, and what its client is told.", Subject::logs,
+     1'003'000, rival_proposers, kDemonstrationStartUs, kOneValue},
+};
+
+constexpr Demonstration kRegisterDemonstrations[] = {
+    {"Your cluster", "", Subject::logs, kDemonstrationStartUs, settled_start, kDemonstrationStartUs,
+     kRegisters},
+    {"Write and read", "See the two phases of each.", Subject::logs, 1'003'000, write_and_read,
+     kDemonstrationStartUs, kRegisters},
+    {"Read a half-finished write", "See what a read does with a value that few servers have.", Subject::logs,
+     1'103'000, half_finished_write, 1'103'000, kRegisters},
+    {"Read without a quorum", "See whether a server that is cut off answers.", Subject::logs, 1'103'000,
+     read_in_isolation, 1'103'000, kRegisters},
+};
+
+Scenario scenario_with_steps(const Demonstration& demonstration, uint32_t servers, const std::string& steps) {
+  struct Setup {
+    const char* protocols;
+    const char* cluster;
+    const char* options;
+    size_t writes;
+  };
+  // In the order of Storyline. Only one value is ever chosen, so that start leaves the choice to the user.
+  constexpr Setup kSetups[] = {
+      {R"("omnipaxos", "raft", "multipaxos", "vr")", "first_leader = \"A\"\nelection_timeout = \"400ms\"\n",
+       "resubmit = false\n", 2},
+      {R"("paxos")", "", "", 0},
+      {R"("register", "register-local")", "", "", 1}};
+  const Setup& setup = kSetups[static_cast<size_t>(demonstration.storyline)];
   return *load_edited_scenario(
-      concat("title = \"", title, "\"\ntopic = \"", kDemonstrationTopic,
-             R"("
-protocols = ["omnipaxos", "raft", "multipaxos", "vr"]
-duration = "1min"
-
-[cluster]
-servers = )",
-             servers, R"(
-first_leader = "A"
-election_timeout = "400ms"
-
-[network]
-latency = "10ms"
-
-[options]
-resubmit = false
-textbook = true
-)",
-             script_step("500ms", {"propose A x=1"}), script_step("600ms", {"propose A y=2"}), steps),
+      concat("title = \"", demonstration.title, "\"\ntopic = \"", kDemonstrationTopic, "\"\nprotocols = [",
+             setup.protocols, "]\nduration = \"1min\"\n\n[cluster]\nservers = ", servers, "\n", setup.cluster,
+             "\n[network]\nlatency = \"10ms\"\n\n[options]\n", setup.options, "textbook = true\n",
+             setup.writes > 0 ? script_step("500ms", {"propose A x=1"}) : "",
+             setup.writes > 1 ? script_step("600ms", {"propose A y=2"}) : "", steps),
       kEmptyLab);
+}
+
+Storyline storyline_of(std::string_view protocol) {
+  const Protocol<paxoscope::Command>* known = find_protocol(protocol);
+  return known != nullptr && known->info().subjects != nullptr ? known->info().subjects->storyline
+                                                               : Storyline::led_log;
 }
 
 }  // namespace
 
-std::span<const Demonstration> demonstrations() {
-  return kDemonstrations;
+std::span<const Demonstration> demonstrations(Storyline storyline) {
+  if (storyline == Storyline::led_log) return kDemonstrations;
+  return storyline == kOneValue ? std::span(kOneValueDemonstrations) : kRegisterDemonstrations;
 }
 
 std::span<const ReadyMadeComparison> ready_made_comparisons() {
@@ -181,31 +255,33 @@ const Demonstration* find_demonstration(const Scenario& scenario) {
   if (scenario.topic != kDemonstrationTopic) return nullptr;
   const auto servers = static_cast<uint32_t>(scenario.world.servers.size());
   // A link or My work keeps only the scenario's contents. Any title that is not listed stands for the start.
-  const Demonstration* demonstration = kDemonstrations;
-  for (const Demonstration& listed : kDemonstrations)
+  const std::span<const Demonstration> all = demonstrations(storyline_of(scenario.protocols.front()));
+  const Demonstration* demonstration = all.data();
+  for (const Demonstration& listed : all)
     if (scenario.title == listed.title) demonstration = &listed;
   Scenario retitled = scenario;
   retitled.title = demonstration->title;
   const std::string contents = write_scenario(retitled).value_or("");
   const DemonstrationScript script = demonstration->script(servers);
   for (const std::string& steps : {script.steps, script.steps + script.follow_up})
-    if (contents == *write_scenario(scenario_with_steps(demonstration->title, servers, steps)))
+    if (contents == *write_scenario(scenario_with_steps(*demonstration, servers, steps)))
       return demonstration;
   return nullptr;
 }
 
 Scenario demonstration_scenario(const Demonstration& demonstration, const RunOptions& options) {
   constexpr TimeUs kSettlingUs = 2'000'000;
+  if (!options.protocol.empty() && storyline_of(options.protocol) != demonstration.storyline)
+    return demonstration_scenario(demonstrations(storyline_of(options.protocol)).front(), options);
   const uint32_t servers = options.servers != 0 ? options.servers : 5;
   const DemonstrationScript script = demonstration.script(servers);
-  Scenario scenario = scenario_with_steps(demonstration.title, servers, script.steps);
+  Scenario scenario = scenario_with_steps(demonstration, servers, script.steps);
   if (script.follow_up.empty()) return scenario;
   const auto trial = Run::create(scenario, {options.protocol, options.seed, options.switches_off});
   if (!trial) return scenario;
   (*trial)->run_until(demonstration.opens_us + kSettlingUs);
   const bool is_open = !ClusterStanding(SimulatedFacts((*trial)->world())).waiting.empty();
-  return is_open ? scenario_with_steps(demonstration.title, servers, script.steps + script.follow_up)
-                 : scenario;
+  return is_open ? scenario_with_steps(demonstration, servers, script.steps + script.follow_up) : scenario;
 }
 
 std::unique_ptr<Run> start_demonstration(const Demonstration& demonstration, RunOptions options) {

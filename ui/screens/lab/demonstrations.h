@@ -10,13 +10,13 @@
 
 namespace paxoscope::ui {
 
-/// The start's two writes are decided by this time. They are no part of a demonstration's story.
+/// The start's writes are complete by this time. They are no part of a demonstration's story.
 inline constexpr TimeUs kDemonstrationStartUs = 900'000;
 
 /// An ordinary scenario, which the user can interfere with. It exists for every size of cluster.
 struct Demonstration {
   struct Script {
-    std::string steps;              ///< In TOML. They follow the start's two writes.
+    std::string steps;              ///< In TOML. They follow the start's writes.
     std::string introduction = {};  ///< Explains the moment at which it opens. It may be empty.
     std::string follow_up =
         {};  ///< Further steps, for a run in which an entry would otherwise wait for ever.
@@ -28,14 +28,15 @@ struct Demonstration {
   TimeUs opens_us;  ///< The lab opens it at this time.
   Script (*script)(uint32_t servers);
   TimeUs story_begins_us = kDemonstrationStartUs;  ///< Earlier steps only set the stage.
+  Storyline storyline = Storyline::led_log;        ///< It is for the protocols that have this one.
 };
 
 /// Returns the start, followed by the things to try.
-std::span<const Demonstration> demonstrations();
+std::span<const Demonstration> demonstrations(Storyline storyline = Storyline::led_log);
 /// Returns null unless `scenario` is one of them, unchanged.
 const Demonstration* find_demonstration(const Scenario& scenario);
 /// Returns the scenario for a run with `options`. It has `options.servers` servers, or five if that is 0, and
-/// so needs no resizing.
+/// so needs no resizing. For a protocol with another storyline, it is that storyline's start.
 Scenario demonstration_scenario(const Demonstration& demonstration, const RunOptions& options);
 /// The story of a scenario with this topic begins at its first step.
 inline constexpr char kComparisonTopic[] = "Two protocols, step by step";

@@ -816,7 +816,7 @@ bool LabScreen::extend_run() {
 }
 
 void LabScreen::demonstrate(size_t position) {
-  const Demonstration& demonstration = demonstrations()[position];
+  const Demonstration& demonstration = subjects_.demonstrations()[position];
   const Run& current = *player_.simulator();
   RunOptions options;
   if (subjects_.has(demonstration.subject)) {

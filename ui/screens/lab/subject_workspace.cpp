@@ -45,18 +45,15 @@ void draw_comparison_offers(Context& context, const Rect& row, const std::vector
     ask(context, offers[*chosen].command);
 }
 
-/// A view's texts describe our protocols, so a trace of the user's own Raft has none.
-const SubjectCatalogue* subjects_of(const Recording& recording) {
+/// A view's texts describe our protocols, so a trace of the user's own Raft has none. A story without a
+/// leader needs more than a trace reports.
+const SubjectCatalogue* recorded_subjects(const Recording& recording) {
   const ProtocolInfo* protocol = ObservedRun(recording).protocol();
-  return protocol != nullptr && recording.is_from_our_servers() ? protocol->subjects : nullptr;
+  if (protocol == nullptr || protocol->subjects == nullptr) return nullptr;
+  return recording.is_from_our_servers() && protocol->subjects->has_leader() ? protocol->subjects : nullptr;
 }
 
 }  // namespace
-
-const SubjectCatalogue* subjects_of(const Run* run) {
-  if (run == nullptr || (run->beside() != nullptr && subjects_of(run->beside()) == nullptr)) return nullptr;
-  return run->simulation().protocol().info().subjects;
-}
 
 void SubjectWorkspace::open(std::optional<Subject> subject) {
   subject_ = has_subjects() ? subject : std::nullopt;
@@ -85,8 +82,11 @@ void SubjectWorkspace::open_likeliest() {
 void SubjectWorkspace::attach(const RunSource* source) {
   run_ = source != nullptr ? source->simulator() : nullptr;
   recording_ = source != nullptr ? source->recording() : nullptr;
-  catalogue_ = recording_ != nullptr ? subjects_of(*recording_) : subjects_of(run_);
+  catalogue_ = recording_ != nullptr ? recorded_subjects(*recording_) : subjects_of(run_);
   demonstration_ = run_ != nullptr ? find_demonstration(run_->scenario()) : nullptr;
+  // An old link may hold a demonstration with a protocol that it was not written for.
+  if (demonstration_ != nullptr && demonstration_->storyline != demonstrations().front().storyline)
+    demonstration_ = nullptr;
   cursor_.reset();
   described_.reset();
   comparison_.reset();
@@ -281,7 +281,7 @@ void SubjectWorkspace::tell(RunPlayer& player, const StoryStep* step, const Prog
   // act.
   const std::vector<OriginRecord>& origins = run.timeline().origins;
   const bool is_idle =
-      seen.event.title.empty() ||
+      seen.event.title.empty() || (!catalogue_->has_leader() && invites()) ||
       (seen.event.heartbeat &&
        (player.playback().playing() || is_at_opening_ ||
         (run.event() + 1 < origins.size() && origins[run.event() + 1].kind == EventKind::action)));

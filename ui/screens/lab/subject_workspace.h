@@ -25,10 +25,6 @@
 
 namespace paxoscope::ui {
 
-/// Returns the subjects that can be shown of `run`, or null. A comparison has those of its left side, if both
-/// have any.
-const SubjectCatalogue* subjects_of(const Run* run);
-
 class SubjectWorkspace {
  public:
   /// Returns the open subject. It is empty while the lab shows Everything.
@@ -36,6 +32,10 @@ class SubjectWorkspace {
   [[nodiscard]] bool has_subjects() const { return catalogue_ != nullptr; }
   [[nodiscard]] bool has(Subject subject) const {
     return has_subjects() && find_subject(*catalogue_, subject) != nullptr;
+  }
+  /// Returns the start and the things to try, for the run's protocol.
+  [[nodiscard]] std::span<const Demonstration> demonstrations() const {
+    return ui::demonstrations(has_subjects() ? catalogue_->storyline : Storyline::led_log);
   }
   [[nodiscard]] const ToldStep& told() const { return comparison_ ? comparison_->told() : told_; }
   /// Returns null unless the run has two sides, both with subjects.

@@ -47,6 +47,8 @@ MilestoneFinder::MilestoneFinder(const ObservedRun& run, const SubjectCatalogue&
   const ClusterChange change{catalogue, replay(), step, servers_};
   repairs_.conclude(change, elections_.leader(), initial);
   entries_.conclude(change, elections_.leader(), initial, logs);
+  if (run.simulation() != nullptr && catalogue.storyline == Storyline::one_value) ballots_.emplace(replay());
+  if (run.simulation() != nullptr && catalogue.storyline == Storyline::registers) operations_.emplace();
   update_pace();
   update_availability(change);
 }
@@ -106,7 +108,7 @@ bool MilestoneFinder::observe_servers(const FactsStep& step, Milestones& found) 
     if (has_same_role && log_facts(before) == log_facts(after) && cluster.facts().world() != nullptr)
       continue;
     may_alter_availability_ = may_alter_availability_ || !has_same_role || membership_.has_had_change();
-    has_changed = has_changed || !has_same_role || !has_clients_;
+    has_changed = has_changed || (!has_same_role && !operations_) || !has_clients_;
     Milestones& sink = contains(step.introduced, id) ? unchanged : found;
     elections_.observe({cluster, before, *known}, sink);
     membership_.observe({cluster, before, *known}, sink);
@@ -140,6 +142,7 @@ bool MilestoneFinder::advance(Milestones& found, LogChanges& logs) {
                      .detail = ActionDetail{step->action, step->is_scripted}});
     update_pace();
   }
+  const size_t first_detected = found.size();
   const ClusterChange change{*catalogue_, replay(), *step, servers_};
   if (step->delivered) elections_.note_vote(change, *step->delivered);
   const bool has_changed = observe_servers(*step, found);
@@ -149,6 +152,9 @@ bool MilestoneFinder::advance(Milestones& found, LogChanges& logs) {
   membership_.conclude(change, found);
   update_availability(change);
   const bool has_ended_wait = requests_.conclude(change, found);
+  if (ballots_ || operations_) found.resize(first_detected);
+  if (ballots_) ballots_->observe(replay(), *step, found);
+  if (operations_) operations_->observe(replay(), *step, found);
   if (const std::optional<MessageFacts>& message = step->delivered;
       message && message->is_late && !step->is_action)
     found.push_back({.stage = Stage::late_arrival,

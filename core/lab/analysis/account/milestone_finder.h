@@ -7,9 +7,11 @@
 #include <vector>
 
 #include "analysis/account/availability_record.h"
+#include "analysis/account/ballot_record.h"
 #include "analysis/account/election_detector.h"
 #include "analysis/account/entry_detector.h"
 #include "analysis/account/membership_detector.h"
+#include "analysis/account/operation_record.h"
 #include "analysis/account/repair_detector.h"
 #include "analysis/account/request_detector.h"
 #include "analysis/facts/observed_run.h"
@@ -58,6 +60,9 @@ class MilestoneFinder {
   EntryDetector entries_;
   MembershipDetector membership_;
   RequestDetector requests_;
+  // A simulation without a leader has one of these, whose milestones take the place of the detectors'.
+  std::optional<BallotRecord> ballots_;
+  std::optional<OperationRecord> operations_;
   AvailabilityRecord availability_;
   bool may_alter_availability_ = true;  ///< Something has changed since it was last updated.
   TimeUs period_us_ = 100'000;          ///< A recording does not say, so it keeps this usual timeout.

@@ -23,6 +23,14 @@ bool is_action_step(const StoryStep& step) {
 
 }  // namespace
 
+const SubjectCatalogue* subjects_of(const Run* run) {
+  if (run == nullptr) return nullptr;
+  const SubjectCatalogue* own = run->simulation().protocol().info().subjects;
+  if (own == nullptr || run->beside() == nullptr) return own;
+  const SubjectCatalogue* other = subjects_of(run->beside());
+  return other != nullptr && own->has_leader() && other->has_leader() ? own : nullptr;
+}
+
 ComparisonStory::ComparisonStory(const Run& run, TimeUs first_us)
     : run_(run), cursors_{cursor_of(run, first_us), cursor_of(*run.beside(), first_us)} {}
 

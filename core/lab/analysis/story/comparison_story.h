@@ -11,6 +11,10 @@
 
 namespace paxoscope {
 
+/// Returns the subjects that can be told of `run`, which may be null, or else null. A comparison is about its
+/// leaders, so it has those of its left side if both sides have one.
+const SubjectCatalogue* subjects_of(const Run* run);
+
 /// Says which of a story's steps Next stops at.
 struct StepChoice {
   TimeUs first_us = 0;                  ///< Earlier steps only set the stage.

@@ -220,8 +220,7 @@ std::optional<Prediction> predict(const ComparisonStory& story, const Comparison
 
 std::optional<Prediction> predict_afresh(const Run& run, const SideNames& names) {
   constexpr uint32_t kMaxEntries = 256;
-  for (const Run* side : {&run, run.beside()})
-    if (side != nullptr && side->simulation().protocol().info().subjects == nullptr) return std::nullopt;
+  if (subjects_of(&run) == nullptr) return std::nullopt;
   if (run.beside() != nullptr) {
     ComparisonStory story(run, 0);
     ComparisonOutcome outcome(run);

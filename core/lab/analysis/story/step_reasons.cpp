@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "analysis/story/claim_kinds.h"
+#include "analysis/story/leaderless_text.h"
 #include "analysis/story/repair_text.h"
 #include "analysis/story/request_text.h"
 #include "analysis/story/standing_text.h"
@@ -257,7 +258,10 @@ class ReasonWriter {
     if (acted->kind == ActionKind::restart) say(world_->traits().keeps_disks ? kKeepDisks : kLoseState);
     if (rule == nullptr) return true;
     if (*rule == 0 && !is_plural) said_.quote(kReport, first_sentence_of(moment_.event.reasons));
-    said_.add(describe_fault(facts_, milestone_.other)).quote(kModelRule, rule);
+    said_
+        .add(moment_.story.catalogue().has_leader() ? describe_fault(facts_, milestone_.other)
+                                                    : describe_reach(moment_, true))
+        .quote(kModelRule, rule);
     return true;
   }
 
@@ -378,10 +382,14 @@ class ReasonWriter {
 }  // namespace
 
 Sentences particular_headline(const StepMoment& moment, const Milestone& milestone) {
+  if (milestone.find<BallotDetail>() != nullptr) return ballot_sentences(moment, milestone).headline;
+  if (milestone.find<OperationDetail>() != nullptr) return operation_sentences(moment, milestone).headline;
   return ReasonWriter(moment, milestone).headline();
 }
 
 std::optional<Sentences> particular_reason(const StepMoment& moment, const Milestone& milestone) {
+  if (milestone.find<BallotDetail>() != nullptr) return ballot_sentences(moment, milestone).reason;
+  if (milestone.find<OperationDetail>() != nullptr) return operation_sentences(moment, milestone).reason;
   return ReasonWriter(moment, milestone).reason();
 }
 

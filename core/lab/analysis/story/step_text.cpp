@@ -4,6 +4,7 @@
 
 #include "analysis/availability/progress_check.h"
 #include "analysis/story/claim_kinds.h"
+#include "analysis/story/leaderless_text.h"
 #include "analysis/story/repair_text.h"
 #include "analysis/story/standing_text.h"
 #include "analysis/story/step_reasons.h"
@@ -131,6 +132,8 @@ StepClaims claims_of_rest(const StepMoment& moment, const Milestone& rest, const
             Sentences().quote(claims::kReport, state_headline(setting.seen)),
             {},
             Subject::logs};
+  if (!moment.story.catalogue().has_leader())
+    return {rest_headline(*facts.world(), rest), describe_leaderless_rest(moment, rest), {}, Subject::logs};
   ClusterStanding standing(facts);
   for (const StoryStep& step : moment.story.steps())
     for (const Milestone& milestone : step.milestones)
@@ -191,7 +194,8 @@ StepClaims claims_of_event(const StepMoment& moment, const StoryStep& step, cons
   for (const Milestone& milestone : step.milestones) {
     if (&milestone == &leading || leading.stage == Stage::violation) continue;
     said.reason.add(aside_sentence(moment, {milestone, event, logs}, leading, setting.view));
-    if (milestone.stage == Stage::campaign_failed || milestone.stage == Stage::entry_stuck)
+    if (milestone.stage == Stage::campaign_failed || milestone.stage == Stage::entry_stuck ||
+        explains_aside(milestone.stage))
       said.reason.add(*particular_reason(moment, milestone));
     if (milestone.stage == Stage::caught_up) said.reason.add(describe_repair(milestone));
   }

@@ -6,6 +6,8 @@
 #include <span>
 #include <utility>
 
+#include "analysis/story/ballot_folding.h"
+
 namespace paxoscope {
 namespace {
 
@@ -403,7 +405,16 @@ std::vector<StoryStep> edit_story(const SubjectCatalogue& catalogue, Milestones 
     for (auto at = next; at != milestones.begin() && (at - 1)->event > at->event; --at)
       std::iter_swap(at - 1, at);
   join_resumed_campaigns(milestones);
-  return StoryEditor(std::move(milestones), end).edit(catalogue);
+  StoryEnd folded_end = end;
+  const ServerSet proposers =
+      catalogue.storyline == Storyline::one_value ? fold_ballots(milestones, folded_end) : 0;
+  std::vector<StoryStep> steps = StoryEditor(std::move(milestones), folded_end).edit(catalogue);
+  if (proposers != 0) {
+    Milestone& rest = steps.back().milestones.front();
+    rest.servers = proposers;
+    rest.detail = RestDetail{Rest::elections_repeat};
+  }
+  return steps;
 }
 
 }  // namespace paxoscope

@@ -4,6 +4,7 @@
 
 #include "analysis/availability/trial_pace.h"
 #include "base/text.h"
+#include "replica/subjects.h"
 #include "world/world.h"
 
 namespace paxoscope {
@@ -27,9 +28,13 @@ std::vector<Suggestion> suggest_actions(const Phrases& phrases, const ClusterFac
   const World& world = *facts.world();
   const ServerId leader = standing.leader;
   const WaitingEntry* waiting = standing.waiting.empty() ? nullptr : &standing.waiting.front();
-  const bool is_at_risk = waiting != nullptr && !waiting->is_decided;
+  const bool has_leader = world.protocol().info().subjects->has_leader();
+  const bool is_at_risk =
+      waiting != nullptr && !waiting->is_decided && (has_leader || waiting->proposer != 0);
   const std::string fate = is_at_risk ? concat("What becomes of ", phrases.entry(waiting->name), "?") : "";
-  const std::string recovery = leader == 0 ? "Does the cluster recover?" : "";
+  const std::string recovery = !has_leader   ? "Does anything change by itself?"
+                               : leader == 0 ? "Does the cluster recover?"
+                                             : "";
   const auto first_given = [](std::initializer_list<std::string> questions) {
     return *std::find_if(questions.begin(), questions.end(),
                          [](const std::string& one) { return !one.empty(); });
@@ -57,14 +62,19 @@ std::vector<Suggestion> suggest_actions(const Phrases& phrases, const ClusterFac
                      first_given({holders != 0 ? fate : "", recovery, "How does it catch up?"}),
                      {action}});
   };
-  repair(standing.down & standing.members, "Restart ", {.kind = ActionKind::restart});
+  repair(standing.down & (has_leader ? standing.members : facts.servers()), "Restart ",
+         {.kind = ActionKind::restart});
   repair(standing.paused, "Resume ", {.kind = ActionKind::resume});
   repair(standing.full, "Repair ", disk_action(0, DiskState::ok), "'s disk");
 
   const ServerSet proposers = standing.followers != 0 ? standing.followers
                               : leader != 0           ? server_bit(leader)
                                                       : standing.network.running() & standing.members;
-  if (proposers != 0 && (leader != 0 || waiting == nullptr)) {
+  if (!has_leader) {
+    for (Suggestion& one :
+         leaderless_experiments(phrases, world, standing.network.running() & facts.servers(), write))
+      found.push_back(std::move(one));
+  } else if (proposers != 0 && (leader != 0 || waiting == nullptr)) {
     const bool competes =
         is_at_risk && waiting->index != 0 && facts.server(leader).disk.length + 1 == waiting->index;
     found.push_back({concat("Propose ", write, " at ", phrases.name(first_of(proposers))),

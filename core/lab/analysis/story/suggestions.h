@@ -21,4 +21,8 @@ inline constexpr size_t kMaxSuggestions = 3;
 std::vector<Suggestion> suggest_actions(const Phrases& phrases, const ClusterFacts& facts,
                                         const ClusterStanding& standing, const std::string& write);
 
+/// Returns the requests that are worth trying at the `running` servers of a protocol without a leader.
+std::vector<Suggestion> leaderless_experiments(const Phrases& phrases, const World& world, ServerSet running,
+                                               const std::string& write);
+
 }  // namespace paxoscope

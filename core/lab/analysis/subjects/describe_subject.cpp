@@ -2,13 +2,18 @@
 
 #include <algorithm>
 
+#include "analysis/subjects/leaderless_tables.h"
 #include "analysis/subjects/subject_tables.h"
 #include "base/quantity.h"
 #include "base/text.h"
+#include "kinds/kinds.h"
 
 namespace paxoscope {
 
 std::string state_headline(const Observation& seen) {
+  if (kind_of(seen).has_registers) return "Any server can take a read or a write.";
+  if (&kind_of(seen) == &kSingleValueKind)
+    return seen.chosen_length == 0 ? "No value is chosen yet." : "A value is chosen.";
   const ServerView* leader = nullptr;
   LogIndex least = UINT64_MAX, most = 0;
   for (const ServerView& server : seen.servers) {
@@ -34,6 +39,10 @@ SubjectPicture describe_whole_subject(const SubjectRequest& request) {
   SubjectPicture picture;
   if (request.milestone != nullptr) picture.actor = request.milestone->server;
 
+  if (!request.catalogue.has_leader()) {
+    (request.catalogue.storyline == Storyline::one_value ? add_acceptors : add_registers)(now, picture);
+    return picture;
+  }
   // Until a ballot is elected, the logs play no part.
   const bool is_electing = now.is_at(Stage::campaign) || now.is_at(Stage::rival_campaigns);
   if (request.subject == Subject::election ||

@@ -19,7 +19,8 @@ struct SubjectRequest {
   bool is_narrow = false;  ///< The picture is one side of a comparison, and has only the table that decides.
 };
 
-/// Says who leads and what is decided, for a moment at which only heartbeats are being exchanged.
+/// Says who leads, if anybody can, and what is decided, for a moment at which only heartbeats are being
+/// exchanged.
 std::string state_headline(const Observation& seen);
 
 SubjectPicture describe_subject(const SubjectRequest& request);

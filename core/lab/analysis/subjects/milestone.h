@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "analysis/facts/cluster_facts.h"
+#include "analysis/subjects/leaderless_details.h"
 #include "analysis/subjects/subject_picture.h"
 #include "base/assert.h"
 #include "base/epoch.h"
@@ -17,7 +18,7 @@ namespace paxoscope {
 /// How a story ends.
 enum class Rest : uint8_t {
   settled,
-  elections_repeat,  ///< Elections keep failing.
+  elections_repeat,  ///< Elections keep failing, or ballots keep choosing nothing.
   leaders_repeat,    ///< The leader keeps changing.
   run_ends,          ///< The recording is over, or the simulation has reached a limit.
 };
@@ -110,7 +111,7 @@ struct RestDetail {
 struct Milestone {
   using Detail = std::variant<std::monostate, ActionDetail, ArrivalDetail, DefeatDetail, StepDownDetail,
                               RepairDetail, EntryDetail, LossDetail, FutureDetail, MarkDetail, RequestDetail,
-                              MembersDetail, RestDetail>;
+                              MembersDetail, BallotDetail, OperationDetail, RestDetail>;
 
   Stage stage = Stage::action;
   ServerId server = 0;    ///< {s}

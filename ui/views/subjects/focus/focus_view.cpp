@@ -97,7 +97,8 @@ bool has_focus_view(const Observation& seen, const StepFocus& focus) {
     case StepView::configurations:
     case StepView::leader_change: {
       const Protocol<paxoscope::Command>* protocol = find_protocol(seen.protocol);
-      return protocol != nullptr && protocol->info().subjects != nullptr;
+      return protocol != nullptr && protocol->info().subjects != nullptr &&
+             protocol->info().subjects->has_leader();
     }
     case StepView::history:
     case StepView::linearization:
