@@ -196,6 +196,22 @@ inline bool is_borne_out(const Milestone& milestone, const Observation& seen, co
     case Stage::violation:
     case Stage::rest:
       return true;  // They claim nothing that one instant shows.
+    case Stage::ballot_started:
+    case Stage::ballot_promised:
+    case Stage::ballot_refused:
+    case Stage::ballot_stuck:
+    case Stage::value_picked:
+    case Stage::value_chosen:
+    case Stage::value_learned:
+    case Stage::proposal_ended:
+    case Stage::ballots_repeat:
+    case Stage::query_started:
+    case Stage::store_started:
+    case Stage::value_stored:
+    case Stage::operation_stuck:
+    case Stage::operation_unanswered:
+    case Stage::operation_ended:
+      break;  // These have no StageText, and each of their sentences has a claim of its own.
   }
   return false;
 }
