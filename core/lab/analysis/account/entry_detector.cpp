@@ -53,12 +53,14 @@ void EntryDetector::conclude(const ClusterChange& change, const Epoch& leader, M
   const size_t followed_before = followed_.size();
   observe_futures(change, found);
   const auto observe_log = [&](ServerId id) {
-    const ServerFacts server = facts.server(id);
+    const ServerFacts* running = change.running(id);
+    const ServerFacts server = running != nullptr ? *running : facts.server(id);
     observe_losses(change, server, found, logs);
     observe_prefix(change, server, logs);
     observe_additions(change, server, found, logs);
   };
-  for (const ServerId id : servers_in(step.touched & facts.servers())) observe_log(id);
+  for (const ServerId id : servers_in(step.touched != 0 ? step.touched & facts.servers() : 0))
+    observe_log(id);
   for (const ServerId id : servers_in(step.touched_twins)) observe_log(twin_address(id));
   leader_ = leader;
   for (size_t i = 0; is_new_leader && i < followed_before; ++i) {
