@@ -12,12 +12,12 @@ PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
 FIGURE_8 = "S1: 1 2 4, S2: 1 2, S3: 1 2, S4: 1, S5: 1 3"
 
 
-def run(protocol, logs, *flags, more="", duration="1s"):
+def run(protocol, logs, *flags, more="", duration="1s", textbook="true"):
     with tempfile.TemporaryDirectory() as directory:
         file = Path(directory) / "exam.toml"
         file.write_text(
             f'title = "Exam"\nprotocols = ["{protocol}"]\nduration = "{duration}"\n{more}\n'
-            f'[options]\ntextbook = true\n[cluster]\nservers = 5\nlogs = "{logs}"\n'
+            f'[options]\ntextbook = {textbook}\n[cluster]\nservers = 5\nlogs = "{logs}"\n'
         )
         return subprocess.run([PROGRAM, "run", file, *flags], capture_output=True, text=True, check=False)
 
@@ -43,7 +43,7 @@ class Answers(unittest.TestCase):
         self.assertEqual((answers["chosen"], answers["can_be_chosen"], answers["any_value"]), (None, ["x", "y"], True))
 
     def test_a_protocol_without_answers_says_why(self):
-        self.assertIn("elects no leader", run("register", "A:", "--answers").stdout)
+        self.assertIn("elects no leader", run("register", "A:", "--answers", textbook="false").stdout)
 
     def test_a_false_claim_fails_the_run(self):
         for index, status in ((0, 1), (1, 0), (2, 1)):

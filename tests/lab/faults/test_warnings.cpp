@@ -6,8 +6,10 @@
 #include <vector>
 
 #include "engine/file/warnings.h"
+#include "engine/file/writer.h"
 #include "kinds/kinds.h"
 #include "protocols.h"
+#include "scenarios/builtin.h"
 #include "tests/lab/faults/scripted_run.h"
 
 namespace test_warnings {
@@ -162,6 +164,57 @@ TEST_CASE("warnings: a step whose time has passed is named") {
                    "raft"),
       "step 3 is at"));
   CHECK(warnings_for(start + step_at("2s", {"crash B"}), "raft").empty());
+}
+
+TEST_CASE("errors: a file is refused if none of its protocols uses a key, but a link is not") {
+  const auto outcome = [](const std::string& protocols, const std::string& setup) {
+    const std::string toml = "title = 'T'\nduration = '1s'\nprotocols = [" + protocols + "]\n" + setup;
+    CHECK(load_scenario(toml, "x"));
+    const Result<Scenario> scenario = load_scenario_file(toml, "x");
+    return scenario ? "loads" : scenario.error().text;
+  };
+  CHECK(outcome("'raft'", "[cluster]\nwrite_quorum = 3")
+            .starts_with("x:5:1: no protocol in 'protocols' uses 'write_quorum' (raft ignores "
+                         "'write_quorum': it always uses a "
+                         "majority (2 of 3)); remove the key, or list a protocol that uses it: omnipaxos, "));
+  CHECK(outcome("'omnipaxos'", "[cluster]\nbatch_wait = '9ms'").ends_with("above 1); remove the key"));
+  struct Example {
+    std::string lacks, has, setup;
+  };
+  for (const Example& example :
+       std::vector<Example>{{"'raft', 'vr'", "'paxos'", "[cluster]\nwrite_quorum = 3"},
+                            {"'raft'", "'omnipaxos'", "[options]\nrelay = false"},
+                            {"'register'", "'raft'", "[options]\ntextbook = true"},
+                            {"'omnipaxos'", "'raft'", "[optimizations]\nno_op = false"},
+                            {"'vr-diskless'", "'vr'", "[disk]\nlatency = '1ms'"},
+                            {"'raft'", "'pbft'", "[byzantine]\ncheckpoint_interval = 7"},
+                            {"'omnipaxos'", "'raft'", "[[server]]\nname = 'B'\npre_vote = true"},
+                            {"'omnipaxos'", "'raft'", "[[server]]\nname = 'B'\nterm = 2\nvoted_for = 'A'"}}) {
+    INFO(example.setup);
+    CHECK(outcome(example.lacks, example.setup).find("no protocol in 'protocols' uses") != std::string::npos);
+    CHECK(outcome(example.lacks + ", " + example.has, example.setup) == "loads");
+  }
+  CHECK(outcome("'raft'", "[cluster]\nwrite_quorum = 2\nproposers = ['A']") == "loads");
+}
+
+TEST_CASE("errors: a built-in scenario loads as a file, also if it was saved with another protocol") {
+  for (const BuiltinScenario& builtin : all_builtins()) {
+    INFO(std::string(builtin.id));
+    const Result<Scenario> scenario = load_scenario_file({builtin.toml, builtin.size}, builtin.id);
+    REQUIRE_MESSAGE(scenario, scenario.error().text);
+    Scenario saved;
+    saved.title = "Saved";
+    saved.duration_us = scenario->duration_us;
+    saved.world = scenario->world;
+    for (const char* protocol : {"raft", "vr-diskless"}) {
+      saved.protocols = {protocol};
+      std::string text;
+      for (const char character : write_scenario(saved).value())
+        text += character == '\n' ? "\r\n" : std::string(1, character);
+      // A few setups are valid only with a disabled rule.
+      CHECK(load_scenario_file(text, "x").has_value() == load_scenario(text, "x").has_value());
+    }
+  }
 }
 
 TEST_CASE("errors: a faulty list item or name is reported, rather than what follows from it") {

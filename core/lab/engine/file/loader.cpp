@@ -12,6 +12,7 @@
 #include "engine/file/setup_reader.h"
 #include "engine/file/step_reader.h"
 #include "engine/file/timeline_claim.h"
+#include "engine/file/unused_keys.h"
 #include "engine/file/warnings.h"
 #include "view/server_names.h"
 #include "world/describe_names.h"
@@ -394,6 +395,7 @@ Result<Scenario> load_scenario_text(std::string_view text, std::string_view name
   Loader loader(is_strict);
   Scenario scenario = loader.load(document.root());
   if (loader.error()) return file_error(name, *loader.error());
+  if (const auto error = is_strict ? find_unused_key(scenario, document.root(), text) : std::nullopt) return file_error(name, *error);
   scenario.id = scenario_id(name);
   return scenario;
 }

@@ -35,7 +35,8 @@ class SupportCheck {
       bounds_ = support->bounds(set_of(world_.servers), world_.byzantine);
   }
 
-  void check_side(Side side, bool judges_logs) {
+  /// Returns the keys that the protocol ignores.
+  std::vector<IgnoredKey> check_setup() {
     check_membership();
     check_quorums();
     check_fault_bounds();
@@ -44,6 +45,11 @@ class SupportCheck {
     check_clients();
     check_disk();
     check_server_settings();
+    return ignored_;
+  }
+
+  void check_side(Side side, bool judges_logs) {
+    check_setup();
     check_initial_logs(judges_logs);
     check_disabled_rules(scenario_.switches_off);
     if (side == Side::right && scenario_.right) check_disabled_rules(scenario_.right->switches_off);
@@ -66,7 +72,9 @@ class SupportCheck {
 
   /// Reports `what` if the condition `ignored` holds. `instead` says what the protocol does instead.
   void ignores(bool ignored, std::string_view what, std::string_view instead) {
-    if (ignored) warn(concat(protocol_.id, " ignores ", quote(what), ": ", instead));
+    if (!ignored) return;
+    ignored_.push_back({std::string(what), concat(protocol_.id, " ignores ", quote(what), ": ", instead)});
+    warn(ignored_.back().message);
   }
 
   /// The servers among which this protocol counts its first quorums.
@@ -342,18 +350,23 @@ class SupportCheck {
   const WorldConfig defaults_ = {};
   const ProtocolInfo& protocol_;
   std::vector<std::string>& warnings_;
+  std::vector<IgnoredKey> ignored_;
   FaultBounds bounds_;    ///< All zero for a protocol that tolerates no Byzantine faults.
   ServerSet marked_ = 0;  ///< By the actions that have been checked so far.
 };
 
-/// A comparison shares these settings, so they are reported only if neither side uses them.
-void check_optimizations(const WorldConfig& world, const ProtocolInfo& left, const ProtocolInfo& right,
-                         std::vector<std::string>& warnings) {
+/// A comparison shares these settings, so they are returned only if neither side uses them.
+std::vector<IgnoredKey> ignored_optimizations(const WorldConfig& world, const ProtocolInfo& left,
+                                              const ProtocolInfo& right) {
+  std::vector<IgnoredKey> ignored;
   if (world.textbook && !has_textbook_mode(left) && !has_textbook_mode(right))
-    warnings.push_back(concat(left.id, " ignores 'textbook': it has no optimizations to turn off"));
+    ignored.push_back(
+        {"textbook", concat(left.id, " ignores 'textbook': it has no optimizations to turn off")});
   for (const OptimizationChoice& choice : world.optimizations)
     if (!has_optimization(left, choice.id) && !has_optimization(right, choice.id))
-      warnings.push_back(concat(left.id, " ignores ", quote(choice.id), ": it has no such optimization"));
+      ignored.push_back(
+          {choice.id, concat(left.id, " ignores ", quote(choice.id), ": it has no such optimization")});
+  return ignored;
 }
 
 }  // namespace
@@ -394,6 +407,21 @@ std::vector<LateStep> late_steps(const std::vector<ScenarioStep>& steps) {
   return late;
 }
 
+std::vector<IgnoredKey> ignored_keys(const Scenario& scenario, std::string_view protocol_id) {
+  const Protocol<Command>& protocol = *find_protocol(protocol_id);
+  const ProtocolInfo& info = protocol.info();
+  std::vector<std::string> warnings;
+  std::vector<IgnoredKey> keys = SupportCheck(scenario, protocol, warnings).check_setup();
+  // Without Paxos's roles, this key still limits where clients fail over to.
+  std::erase_if(keys, [](const IgnoredKey& ignored) { return ignored.key == "proposers"; });
+  for (IgnoredKey& ignored : ignored_optimizations(scenario.world, info, info))
+    keys.push_back(std::move(ignored));
+  for (const InitialLog& log : scenario.world.initial_logs)
+    if (log.voted_for && !info.supports.initial_votes)
+      keys.push_back({"voted_for", concat(info.id, " ignores 'voted_for': it has no votedFor")});
+  return keys;
+}
+
 std::vector<std::string> scenario_warnings(const Scenario& scenario, std::string_view protocol_id,
                                            bool judges_logs) {
   std::vector<std::string> warnings;
@@ -407,7 +435,9 @@ std::vector<std::string> scenario_warnings(const Scenario& scenario, std::string
   if (scenario.right)
     right = scenario.right->protocol.empty() ? left : find_protocol(scenario.right->protocol);
   if (right != nullptr) SupportCheck(scenario, *right, warnings).check_side(Side::right, judges_logs);
-  check_optimizations(scenario.world, left->info(), (right != nullptr ? right : left)->info(), warnings);
+  for (IgnoredKey& ignored :
+       ignored_optimizations(scenario.world, left->info(), (right != nullptr ? right : left)->info()))
+    warnings.push_back(std::move(ignored.message));
   return warnings;
 }
 

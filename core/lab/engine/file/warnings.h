@@ -22,6 +22,13 @@ struct LateStep {
 /// Steps run in the order of the file. Returns those whose `at` has passed before their turn comes.
 std::vector<LateStep> late_steps(const std::vector<ScenarioStep>& steps);
 
+struct IgnoredKey {
+  std::string key;
+  std::string message;  ///< Names the protocol and the key, and says what the protocol does instead.
+};
+/// Returns the keys of the setup that have no effect with `protocol_id`, which must be a protocol's ID.
+std::vector<IgnoredKey> ignored_keys(const Scenario& scenario, std::string_view protocol_id);
+
 /// Returns one message for each key, action, condition or expectation of `scenario` that has no effect when
 /// it is played with the protocol `protocol_id`, and for each server whose disk is wiped. Each message names
 /// what is ignored and the protocol that ignores it. If the scenario has a [right] side, that side is checked
