@@ -132,6 +132,7 @@ Result<TraceHeader> LineDecoder::decode_header(const JsonValue& json) {
       header.states_terms ? flag(json["terms"]) : protocol != nullptr && protocol->traits.leader_per_number;
   header.rules = rules_of(protocol, name, header.states_terms ? std::optional(header.terms) : std::nullopt);
   header.directory = text(json["directory"]);
+  list(json["test"], JsonType::object);  // It decides whether the trace is checked.
   if (!error_.empty()) return fail(error_);
   decode_test_header(json, header);
   unknown_.add_unread_keys(json);
@@ -185,6 +186,7 @@ void LineDecoder::decode_details(const JsonValue& json, TraceLine& line) {
       break;
     case LineKind::state:
       line.state = decode_state(json);
+      line.state->inferred = flag(json["inferred"]);  // It decides whether the state is checked.
       break;
     case LineKind::send:
     case LineKind::late_send:
@@ -242,7 +244,7 @@ void LineDecoder::decode_test_header(const JsonValue& json, TraceHeader& header)
     else if (name.given())
       reject(name, {});
   }
-  if (const JsonValue& test = list(json["test"], JsonType::object); test.type == JsonType::object) {
+  if (const JsonValue& test = json["test"]; test.type == JsonType::object) {
     header.test = {text(test["program"]), text(test["seed"]), text(test["replay"]), text(test["provenance"])};
     unknown_.add_unread_keys(test);
   }
@@ -253,7 +255,6 @@ void LineDecoder::decode_test_details(const JsonValue& json, TraceLine& line) {
   lenient_ = true;
   switch (line.kind) {
     case LineKind::state:
-      line.state->inferred = flag(json["inferred"]);
       line.state->removed = number(json["removed"], kMaxTraceIndex).value_or(0);
       break;
     case LineKind::send:

@@ -75,16 +75,27 @@ TEST_CASE("tested traces: a leader that exits does not become a follower") {
 }
 
 TEST_CASE("tested traces: a trace that used the new keys for something else still opens") {
-  const auto recording = open_traces(
-      {jsonl({"{'trace':1,'test':'nightly','servers':[{'id':1,'name':['a']}]}",
-              "{'s':1,'k':'send','to':2,'fields':[1],'entries':3,'first':'yes','previous':{},'method':{}}",
-              "{'s':2,'k':'state','inferred':'no','removed':-1}", "{'k':'print','text':[]}",
-              "{'s':1,'k':'stop','text':{}}"})});
+  const auto recording = open_traces({jsonl(
+      {"{'trace':1,'servers':[{'id':1,'name':['a']}]}",
+       "{'s':1,'k':'send','to':2,'fields':[1],'entries':3,'first':'yes','previous':{},'method':{}}",
+       "{'s':2,'k':'state','removed':-1}", "{'k':'print','text':[]}", "{'s':1,'k':'stop','text':{}}"})});
   CHECK(recording->last_event() == 4);
   CHECK(recording->tested_run() == nullptr);
   REQUIRE(recording->warnings().size() == 1);
   CHECK(recording->warnings().front().starts_with(
       "Keys with a malformed value are ignored: 'entries' (a.jsonl:2), 'fields'"));
+}
+
+TEST_CASE("tested traces: a malformed key is an error if it decides what is checked") {
+  const auto refusal_of = [](std::initializer_list<std::string> lines) {
+    const auto recording = try_traces({jsonl(lines)});
+    return recording ? "opens" : recording.error().text;
+  };
+  CHECK(refusal_of(
+            {"{'trace':1}", kFirstLeader, "{'s':2,'k':'state','role':'leader','promised':7,'inferred':1}"}) ==
+        "a.jsonl:3: 'inferred' must be true or false, not '1'");
+  CHECK(refusal_of({"{'trace':1,'test':true}", kFirstLeader}) ==
+        "a.jsonl:1: 'test' must be an object, not 'true'");
 }
 
 TEST_CASE("tested traces: a program's text is spelled out and bounded") {
