@@ -3,6 +3,7 @@
 #include "scenarios/builtin.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
+#include "work/saved_assignment.h"
 #include "work/saved_run.h"
 
 namespace paxoscope::ui::my_work_test {
@@ -234,6 +235,14 @@ TEST_CASE("my work: an unfinished assignment is kept as typed, and a ready-made 
   shown.press("Open Assignment 1");
   CHECK(shown.value("Error").starts_with("This assignment is not finished"));
   CHECK(shown.value("Instructions for students") == "Lose it");
+}
+
+TEST_CASE("my work: an assignment's title names its servers without their braces") {
+  Shown shown(App::Fixed{});
+  shown.app.work().put(save_assignment({.choices = {.title = "Lose {A}'s entry {Z}", .protocol = "raft"}}));
+  show_work(shown);
+  CHECK(shown.beginning("Lose") == "Lose A's entry {Z}");
+  CHECK(shown.beginning("Open Lose") == "Open Lose A's entry {Z}");
 }
 
 TEST_CASE("my work: a long list fits every screen, draws only what is near, and can be filtered") {

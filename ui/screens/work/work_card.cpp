@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "assignment/variant.h"
 #include "base/plain_line.h"
 #include "base/quantity.h"
 #include "base/text.h"
@@ -75,8 +76,12 @@ float work_card_height() {
 
 std::string work_name(const WorkLibrary::Entry& entry) {
   if (!entry.summary) return "Unreadable item";
-  const std::string name = entry.summary->name.empty() ? "Untitled" : plain_line(entry.summary->name);
-  return entry.summary->namesakes == 0 ? name : concat(name, " (", entry.summary->namesakes + 1, ")");
+  const WorkSummary& summary = *entry.summary;
+  std::string name = summary.name.empty() ? "Untitled" : plain_line(summary.name);
+  if (summary.kind == WorkKind::assignment)
+    name = assignment::original_title(
+        {.title = name, .servers = static_cast<uint32_t>(summary.sketch.servers.size())});
+  return summary.namesakes == 0 ? name : concat(name, " (", summary.namesakes + 1, ")");
 }
 
 bool draw_work_card(Context& context, PageScroll& scroll, const Rect& card, const WorkLibrary::Entry& entry,
