@@ -83,8 +83,13 @@ Result<void> SavedWork::import_file(std::string_view text) {
   if (imported->unreadable == 0) {
     shell_.notice.add_notice(outcome);
   } else {
-    shell_.notice.show_error(concat(outcome, " Could not read ", quantity(imported->unreadable, "item"),
-                                    ". The file is damaged or incomplete, or partly from a newer version."));
+    const char* cause = imported->has_other_encoding
+                            ? "The file is not UTF-8, so it was probably saved again in another encoding. "
+                              "Import the original, or save this copy as UTF-8."
+                            : "The file is damaged or incomplete, was saved again in another encoding, or is "
+                              "partly from a newer version.";
+    shell_.notice.show_error(
+        concat(outcome, " Could not read ", quantity(imported->unreadable, "item"), ". ", cause));
   }
   return {};
 }

@@ -8,6 +8,7 @@
 #include "base/decode_text.h"
 #include "base/hash.h"
 #include "base/text.h"
+#include "base/utf8.h"
 #include "base/words.h"
 #include "work/line_archive.h"
 #include "work/saved_assignment.h"
@@ -137,6 +138,8 @@ Result<ImportedWork> import_work(std::string_view text, WorkLibrary& library) {
     const std::string terminated = concat(line, "\n");
     Result<WorkItem> item = read_work_item(LineReader(terminated).line());
     if (item) ++(merger.merge(std::move(*item)) ? imported.added : imported.known);
+    // A whole item ends in an escaped line break. One that was cut off may end inside a character.
+    if (!item && line.ends_with("\\n") && !is_utf8(line)) imported.has_other_encoding = true;
   }
   imported.unreadable = count - imported.added - imported.known;
   return imported;

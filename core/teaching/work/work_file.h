@@ -24,8 +24,9 @@ Result<std::string> export_work(std::span<const WorkLibrary::Entry* const> entri
 
 struct ImportedWork {
   size_t added = 0;
-  size_t known = 0;       ///< The library had these already, and keeps its own.
-  size_t unreadable = 0;  ///< Damaged, missing from a truncated file, or from a newer version.
+  size_t known = 0;                 ///< The library had these already, and keeps its own.
+  size_t unreadable = 0;            ///< Damaged, missing from a truncated file, or from a newer version.
+  bool has_other_encoding = false;  ///< An unreadable item is not UTF-8.
 };
 /// Adds the file's intact items to `library`, unless it has their contents already. Another version of an
 /// item is added beside it, and numbered if it has the same name. An error changes nothing.

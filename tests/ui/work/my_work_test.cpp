@@ -5,6 +5,7 @@
 #include "tests/ui/layout/layout_faults_of.h"
 #include "work/saved_assignment.h"
 #include "work/saved_run.h"
+#include "work/work_file.h"
 
 namespace paxoscope::ui::my_work_test {
 
@@ -243,6 +244,25 @@ TEST_CASE("my work: an assignment's title names its servers without their braces
   show_work(shown);
   CHECK(shown.beginning("Lose") == "Lose A's entry {Z}");
   CHECK(shown.beginning("Open Lose") == "Open Lose A's entry {Z}");
+}
+
+TEST_CASE("my work: an import names another encoding as the likely cause of an unreadable item") {
+  Shown shown(App::Fixed{});
+  shown.app.work().put(save_assignment({.choices = {.title = "Två", .protocol = "raft"}}));
+  const std::string file = required(export_work(shown.app.work().list()));
+  const size_t at = file.rfind("å");
+  const auto error = [&](const std::string& text) {
+    REQUIRE(shown.app.import_work(text));
+    shown.settle();
+    return shown.value("Error");
+  };
+  CHECK(error(std::string(file).replace(at, 2, "\xe5"))
+            .ends_with("Import the original, or save this copy as UTF-8."));
+  // The letter was read as Windows-1252, or replaced. Neither can be told from other damage.
+  for (const char* letter : {"Ã¥", "?"})
+    CHECK(error(std::string(file).replace(at, 2, letter)).find("saved again in another encoding") !=
+          std::string::npos);
+  CHECK(error(file.substr(0, at + 1)).find("The file is damaged or incomplete") != std::string::npos);
 }
 
 TEST_CASE("my work: a long list fits every screen, draws only what is near, and can be filtered") {
