@@ -178,6 +178,9 @@ class App {
   void save_work() { keeper_.save(runs_.holder() == ScreenId::lab); }
   /// Returns whether closing or reloading the app would lose something that the user has entered, so that the platform must ask first.
   bool has_unsaved_work();
+  /// The platform calls this once it has saved a shared text. Exported marks are unsaved work until then. A browser never calls it,
+  /// because it does not learn whether a download was cancelled.
+  void note_saved(std::string_view text) { screens_.teachers.note_saved(text); }
   /// Returns what saves run().
   Autosave& autosave() { return keeper_.autosave(runs_.holder() == ScreenId::editor); }
   /// Imports a file that My work has exported, and shows the list. An error changes nothing.

@@ -256,6 +256,7 @@ void Sharing::write_as(const std::string& path, const std::string& content) {
     return app_.show_error(concat("Could not save ", quote(path), ". Check that its directory is writable."));
   if (path.ends_with(".toml") && jobs_ != nullptr) add_recent_file(path);
   tell("saved as " + path);
+  app_.note_saved(content);
   // The open file now has the user's actions as its script. Reloading it would add them a second time.
   std::error_code ignored;
   if (!std::filesystem::equivalent(path, scenario_file(), ignored) || app_.run() != app_.lab_screen().player().simulator()) return;

@@ -112,6 +112,10 @@ TEST_CASE("teachers: leaving asks first until the marks have been exported") {
   CHECK(teacher.app.has_unsaved_work());
   teacher.press("Back to the teachers' page");
   teacher.press("Export as CSV");
+  CHECK(teacher.app.has_unsaved_work());  // The user may yet cancel the dialog.
+  teacher.app.note_saved("another file");
+  CHECK(teacher.app.has_unsaved_work());
+  teacher.app.note_saved(teacher.shared.text);
   CHECK_FALSE(teacher.app.has_unsaved_work());
 }
 

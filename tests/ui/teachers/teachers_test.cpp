@@ -129,6 +129,9 @@ TEST_CASE("teachers: an exam on two topics is taken by three students and read i
       "\"李明\",2,3,67,Passed,1,0,1,\r\n\"'=1+1\",1,3,33,Failed,1,,,\r\n"
       "\"\",,,,Rejected,,,,\"Line 4: The result code is incomplete or has a typo. Ask the student to copy it "
       "again.\"\r\n");
+  CHECK(visitor.app.has_unsaved_work());  // The user may yet cancel the dialog.
+  visitor.app.note_saved(visitor.shared.back().text);
+  CHECK_FALSE(visitor.app.has_unsaved_work());
 
   // Only the bad line is left in the box, and the table survives reading it again.
   visitor.press("Import the codes");

@@ -146,11 +146,8 @@ void AssignmentResults::draw_input(Context& context, Form& form, const assignmen
     by_student_.reset();
     is_exported_ = false;
   }
-  if (form.action("Export as CSV", ButtonStyle::outline,
-                  has_codes() && !is_marking() && class_list_.has_value())) {
-    ask_share(context, ShareKind::results_csv, by_student_ ? class_csv(*book_, *by_student_) : book_->csv());
-    is_exported_ = true;
-  }
+  if (form.action("Export as CSV", ButtonStyle::outline, can_export()))
+    ask_share(context, ShareKind::results_csv, csv());
   draw_clear(form);
   outcome_.draw(context, form, book_ ? &book_->ledger() : nullptr);
 }

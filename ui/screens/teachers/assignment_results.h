@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "assignment/class_results.h"
 #include "ui/screens/common/form.h"
@@ -18,6 +19,8 @@ class AssignmentResults {
   [[nodiscard]] bool has_unsaved_work() const {
     return !is_exported_ && (has_codes() || !pasted_.empty() || !class_text_.empty());
   }
+  /// The table counts as exported if `text`, which the platform has saved, is its present CSV.
+  void note_saved(std::string_view text) { is_exported_ |= can_export() && text == csv(); }
 
  private:
   void draw_input(Context& context, Form& form, const assignment::Assignment* just_set);
@@ -28,6 +31,10 @@ class AssignmentResults {
   void draw_table(Context& context, Form& form, PageScroll& scroll) const;
   [[nodiscard]] bool has_codes() const { return book_ && book_->size() > 0; }
   [[nodiscard]] bool is_marking() const { return book_ && book_->marked().size() < book_->size(); }
+  [[nodiscard]] bool can_export() const { return has_codes() && !is_marking() && class_list_.has_value(); }
+  [[nodiscard]] std::string csv() const {
+    return by_student_ ? class_csv(*book_, *by_student_) : book_->csv();
+  }
 
   std::optional<assignment::Markbook> book_;
   std::string link_;

@@ -114,10 +114,8 @@ void ResultsView::draw_input(Context& context, Form& form) {
     outcome_.report(context, gradebook_.read_codes(pasted_), grading::CodeKind::result, "result", pasted_);
     is_exported_ = false;
   }
-  if (form.action("Export as CSV", ButtonStyle::outline, gradebook_.ready())) {
+  if (form.action("Export as CSV", ButtonStyle::outline, gradebook_.ready()))
     ask_share(context, ShareKind::results_csv, gradebook_.csv());
-    is_exported_ = true;
-  }
   if (!confirming_clear_) {
     const bool has_rows = !gradebook_.students().empty() || !gradebook_.ledger().entries().empty();
     confirming_clear_ = form.action("Clear the table", ButtonStyle::outline, has_rows);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "grading/gradebook.h"
 #include "ui/screens/common/form.h"
@@ -16,6 +17,8 @@ class ResultsView {
   [[nodiscard]] bool has_unsaved_work() const {
     return !is_exported_ && (!pasted_.empty() || !gradebook_.students().empty());
   }
+  /// The table counts as exported if `text`, which the platform has saved, is its present CSV.
+  void note_saved(std::string_view text) { is_exported_ |= gradebook_.ready() && text == gradebook_.csv(); }
 
  private:
   void draw_input(Context& context, Form& form);

@@ -31,6 +31,11 @@ class TeachersScreen final : public PageScreen {
   [[nodiscard]] bool has_unsaved_work() const {
     return results_.has_unsaved_work() || assignment_results_.has_unsaved_work();
   }
+  /// See App::note_saved().
+  void note_saved(std::string_view text) {
+    results_.note_saved(text);
+    assignment_results_.note_saved(text);
+  }
 
   void apply(const Command& command) override;
   [[nodiscard]] Section section() const override { return Section::teachers; }
