@@ -24,7 +24,7 @@ class MenuBar {
   /// Handles the shortcuts, and draws the bar unless its `height` in device pixels is 0.
   void draw(Context& context, float height);
 
-  bool wants_quit = false;
+  bool wants_quit = false;  ///< The window resets it when it has passed the request on.
   bool wants_full_screen = false;
   std::string status;  ///< What was saved or copied last.
 

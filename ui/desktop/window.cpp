@@ -34,6 +34,7 @@
 #include "ui/desktop/menu_bar.h"
 #include "ui/desktop/opening.h"
 #include "ui/desktop/png_encoder.h"
+#include "ui/desktop/quit_prompt.h"
 #include "ui/desktop/recent_files.h"
 #include "ui/desktop/sharing.h"
 #include "ui/desktop/trap.h"
@@ -374,13 +375,22 @@ Restart run_window(App& app, GLFWwindow* window, Sharing& sharing, Following& fo
   SettingsSaver settings;
   FullScreen full_screen(window);
   MenuBar menu(app, sharing, following);
+  QuitPrompt quit(app);
   Surface surface;
   ImU32 unconverted_id = 0;
-  app.platform().draw_controls = [&](Context& context) { menu.draw(context, static_cast<float>(surface.bar_height)); };
+  app.platform().draw_controls = [&](Context& context) {
+    menu.draw(context, static_cast<float>(surface.bar_height));
+    quit.draw(context);
+  };
+  const auto store_work = [&] {
+    app.save_work();
+    app.work().retry();
+    work.store_changes(app.work());
+  };
   app.platform().unavailable_shares = kWebOnlyShares;
   accept_drops(window, sharing);
-  while (glfwWindowShouldClose(window) == 0 && !menu.wants_quit && !rebuilt) {
-    if (more) {
+  while (!quit.is_confirmed() && (!rebuilt || app.has_unsaved_work())) {
+    if (more || menu.wants_quit) {
       glfwPollEvents();
     } else {
       settings.save(app, window);
@@ -390,8 +400,18 @@ Restart run_window(App& app, GLFWwindow* window, Sharing& sharing, Following& fo
       if (!following.is_streaming()) app.wake();
     }
     jobs.complete();
+    if (std::exchange(menu.wants_quit, false) || glfwWindowShouldClose(window) != 0) {
+      glfwSetWindowShouldClose(window, GLFW_FALSE);
+      store_work();  // If that fails, the prompt opens.
+      quit.request();
+      if (quit.is_confirmed()) break;
+      if (glfwGetWindowAttrib(window, GLFW_ICONIFIED) != 0) glfwRestoreWindow(window);
+    }
     if (const Result<void> updated = following.update(); !updated) report_error(app, updated.error().text);
-    rebuilt = edits.update();
+    if (edits.update()) {
+      rebuilt = true;
+      menu.status = "Rebuilt. The app restarts once nothing is unsaved.";
+    }
     surface = surface_of(window, options);
     if (!app.presenting()) surface.bar_height = static_cast<int>(std::lround(surface.scale * MenuBar::kCssHeight));
     if (surface.width < 1 || surface.height <= surface.bar_height) {
@@ -414,11 +434,9 @@ Restart run_window(App& app, GLFWwindow* window, Sharing& sharing, Following& fo
   app.platform().draw_controls = nullptr;
   settings.save(app, window);
   const bool can_resume = edits.save(true);
-  app.save_work();
-  app.work().retry();
-  work.store_changes(app.work());
+  store_work();
   if (app.work().failed_count() > 0) std::fprintf(stderr, "paxoscope-desktop: your latest work was not saved. %s\n", app.work().error().c_str());
-  return !rebuilt ? Restart::none : can_resume ? Restart::resumed : Restart::afresh;
+  return quit.is_confirmed() ? Restart::none : can_resume ? Restart::resumed : Restart::afresh;
 }
 
 int run(DesktopOptions options, const Fixtures& fixtures, Restart& restart) {
