@@ -174,6 +174,19 @@ void check_account(const Run& run, LeaderHistory& history) {
   CHECK(listed == drawn);
 }
 
+TEST_CASE("account: availability follows flapping links and changes of members") {
+  for (const char* protocol : {"omnipaxos", "raft", "raft-both"})
+    for (const std::vector<std::string>& steps : std::vector<std::vector<std::string>>{
+             {"crash D", "crash E", "flap A-B 300ms", "+2s"},
+             {"spare F", "reconfigure B,C,F", "+30ms", "crash B", "+2s"},
+             {"partition A,B,C|D,E", "reconfigure A,D,E", "+1s", "heal all", "+2s"}}) {
+      INFO(std::string(protocol), ": ", steps[1]);
+      const auto run = after(protocol, steps);
+      LeaderHistory history(run->simulation());
+      check_account(*run, history);
+    }
+}
+
 void check_timeout(const Run& run, const TimeoutCause& cause, uint64_t event) {
   const ArrowRecord* message = run.timeline().arrow(cause.message_id);
   CHECK(cause.fault_event < event);
