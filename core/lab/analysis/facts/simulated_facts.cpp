@@ -46,6 +46,10 @@ EntryName SimulatedFacts::entry(ServerId id, LogIndex index) const {
   const Command* command = host != nullptr ? host->storage().at(index) : nullptr;
   if (command == nullptr) return {};
   EntryName name = name_of_command(*command);
+  if (is_placeholder(*command)) {
+    name.index = index;
+    name.term = world_.traits().leader_per_number ? host->storage().created_in(index).number : 0;
+  }
   if (name.kind == EntryName::Kind::client_command) return name;
   const DiskFacts disk = host->storage().facts();
   const std::vector<Configuration> known = configurations(id);

@@ -13,6 +13,9 @@ std::string Phrases::entry(const EntryName& entry, bool begins_sentence, const c
   const char* article = begins_sentence ? "The " : "the ";
   if (entry.kind == EntryName::Kind::change) return concat(article, which, change_word);
   if (entry.kind == EntryName::Kind::no_op) return concat(article, "no-op");
+  if (entry.index != 0)
+    return concat(begins_sentence ? "Entry " : "entry ", entry.index,
+                  entry.term != 0 ? concat(" (", words.epoch, " ", entry.term, ")") : "");
   return entry.label.empty() ? concat(article, "entry") : entry.label;
 }
 

@@ -79,7 +79,9 @@ std::string claim_text(const Phrases& phrases, const StoryClaim& claim, bool is_
     text += take_until(wording, '{');
     if (is_first && is_capitalized) text = capital(std::move(text));
     if (wording.empty()) break;
-    text += claim_value(phrases, claim, take_until(wording, '}'), is_capitalized && text.empty());
+    const std::string_view key = take_until(wording, '}');
+    text += claim_value(phrases, claim, key, is_capitalized && text.empty());
+    if (key == "e" && claim.entry.index == claim.index && claim.index != 0) take_prefix(wording, " at index {i}");
   }
   return text;
 }
