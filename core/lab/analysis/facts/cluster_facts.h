@@ -65,6 +65,7 @@ struct FutureChange {
   EntryName entry = {};
   const char* cause = "";  ///< As News::reason.
   Epoch ended_by = {};
+  bool is_premature = false;  ///< It ends only because a rule is disabled.
 };
 
 struct MessageFacts {

@@ -160,8 +160,12 @@ void SimulatedReplay::add_outcomes() {
                       : fate == Fate::unknown ? Kind::lost
                       : fate == Fate::decided ? Kind::resolved
                                               : Kind::read;
+    const std::span<const SwitchInfo> switches = state_.world.protocol().info().switches;
+    const bool is_premature = std::any_of(switches.begin(), switches.end(), [&](const SwitchInfo& one) {
+      return std::string_view(one.id) == told.news.rule;
+    });
     step_.futures.push_back(
-        {kind, told.server, told.news.index, request->name, told.news.reason, told.news.ended_by});
+        {kind, told.server, told.news.index, request->name, told.news.reason, told.news.ended_by, is_premature});
     if (kind != Kind::retried) requests.erase(request);
   }
   if (!step_.is_action) return;

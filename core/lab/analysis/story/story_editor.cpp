@@ -135,6 +135,7 @@ class StoryEditor {
       first = next;
     }
     shorten_comebacks();
+    restore_causes_of_violation();
     const std::optional<Milestone> rest = find_rest();
     std::vector<StoryStep> steps;
     for (Milestone& milestone : milestones_) {
@@ -335,6 +336,16 @@ class StoryEditor {
                                       Stage::followers_synchronized, Stage::first_decision}) &&
           std::find(comebacks.begin(), comebacks.end(), milestone.election) != comebacks.end())
         drop(milestone);
+  }
+
+  /// Tells what a disabled rule has done to futures before the first violation, even if that repeats.
+  void restore_causes_of_violation() {
+    const auto violation = std::find_if(milestones_.begin(), milestones_.end(),
+                                        [](const Milestone& one) { return one.stage == Stage::violation; });
+    if (violation == milestones_.end()) return;
+    for (const Milestone& milestone : std::span(milestones_.data(), &*violation))
+      if (const auto* future = milestone.find<FutureDetail>(); future != nullptr && future->is_premature)
+        is_told_[position_of(milestone)] = true;
   }
 
   /// Returns the last step, unless the end is open. It takes the place of a series that nothing else follows.

@@ -81,6 +81,7 @@ struct LossDetail : EntryDetail {
 /// For Stage::proposed, the stages of a future, and a recording's Stage::read_answered.
 struct FutureDetail : EntryDetail {
   const char* cause = "";  ///< Why {s} has cancelled {e}, as News::reason. "{0}" stands for {b}.
+  bool is_premature = false;  ///< It has done so only because a rule is disabled.
 };
 
 /// For Stage::mark_replicated and Stage::shadow_cleaned.
