@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "analysis/facts/simulated_facts.h"
+#include "analysis/story/suggestions.h"
 #include "analysis/story/told_story.h"
 #include "analysis/subjects/describe_subject.h"
 #include "engine/link/link.h"
@@ -381,6 +383,66 @@ TEST_CASE("story: nothing is called safe in a run that is not") {
   const Lines lines = lines_of(required(tell_story(*run, run->end_us())));
   check_tells(lines, {"is violated"});
   for (const std::string& line : lines) CHECK(line.find("That is safe") == std::string::npos);
+}
+
+TEST_CASE("story: rest says whether the cluster has recovered, and otherwise what would repair it") {
+  check_tells(
+      {scripted_story("raft", {{"500ms", R"("crash B", "crash C")"}, {"1700ms", R"("restart B")"}}).back()},
+      {"Recovered after 1.20 s. Nothing more happens", "No leader could commit for 1.20 s."});
+  check_tells({scripted_story("raft", {{"500ms", R"("crash B", "crash C")"}}).back()},
+              {"Still stuck.", "To repair the cluster, restart "});
+  check_never_tells(scripted_story("raft", {{"500ms", R"("crash B")"}}), "Recovered");
+  StoryReader reader = settled_cluster("omnipaxos");
+  check_tells({act_and_read(reader, {"crash A"}).back()}, {"Recovered after"});
+  check_never_tells(act_and_read(reader, {"propose B y=2"}), "Recovered");
+}
+
+TEST_CASE("story: rest names a removed server that keeps running for leader, and suggests stopping it") {
+  StoryReader reader = settled_cluster("raft");
+  check_tells({act_and_read(reader, {"spare F", "reconfigure A,B,C,D,F"}).back()},
+              {"E is no longer a member, but does not know that. It can be shut down."});
+  const SimulatedFacts facts(reader.run().world());
+  const Suggestion first =
+      suggest_actions(phrases_of(reader.story().run()), facts, ClusterStanding(facts), "w=9").front();
+  CHECK(first.title == "Stop the removed server E");
+  check_tells({act_and_read(reader, {format_action(first.actions.front()).c_str()}).back()},
+              {"Nothing more happens"});
+}
+
+TEST_CASE("story: an entry without a command is named by its index and its term") {
+  const Lines lines = scripted_story("raft", {}, R"(logs = ["A: 1 3", "B: 1 3", "C: 1 2"])");
+  check_tells(lines, {"Entry 2 (term 2) is overwritten at C.", "has entry 2 (term 3) instead."});
+}
+
+TEST_CASE("story: in a fuzzer's failure, the event at which the disabled rule cancels a future is a step") {
+  const std::unique_ptr<Run> run = required(Run::create(required(load_scenario(R"(title = "t"
+protocols = ["omnipaxos"]
+duration = "676ms"
+without = ["F5.sync"]
+client = [
+  {server = "D", start = "73397us", think = "483448us", timeout = "105894us", operations = 8, keys = 1},
+  {server = "D", start = "37770us", think = "12843us", timeout = "446439us", stay = true, operations = 1, keys = 1},
+]
+step = [
+  {at = "204ms", do = "isolate D"}, {at = "210ms", do = "latency B>C 231.756ms"},
+  {at = "248ms", do = "latency B>C 7.476ms"}, {at = "293ms", do = "heal all"},
+  {at = "312ms", do = "only D"}, {at = "463ms", do = "heal all"},
+]
+network = {latency = ["4859us", "7476us"], loss = "14.5%"}
+disk = {latency = ["626us", "6965us"]}
+[cluster]
+servers = 4
+election_timeout = "65041us"
+resend = "305692us"
+priorities = [1, 2, 2, 0]
+delta_after = 1
+read_quorum = 2
+write_quorum = 3
+)",
+                                                                               "test")),
+                                                        {}));
+  check_tells(lines_of(required(tell_story(*run, run->end_us()))),
+              {"B cancels its attempt to get x=7 decided", "Safe Cancellation is violated"});
 }
 
 TEST_CASE("story: a protocol without subjects has none, and says which have one") {

@@ -23,11 +23,14 @@ TEST_CASE("subjects: the lab starts settled, and a leader change ends with the a
                                              "B, C, D and E have promised 2·E.",
                                              "E takes over, and adopts B's log.",
                                              "B, C, D and E have accepted E's log in 2·E.",
-                                             "E decides z=3 at index 3.",
-                                             "Nothing more happens until you act."};
-  CHECK(lab.click_through() == expected);
+                                             "E decides z=3 at index 3."};
+  std::vector<std::string> headlines = lab.click_through();
+  CHECK(headlines.back().starts_with("Recovered after "));
+  CHECK(headlines.back().ends_with("s. Nothing more happens until you act."));
+  headlines.pop_back();
+  CHECK(headlines == expected);
 
-  for (size_t i = expected.size() - 1; i-- > 0;) {
+  for (size_t i = expected.size(); i-- > 0;) {
     press_key(lab, ImGuiKey_PageUp);
     CHECK(lab.headline() == expected[i]);
     if (i == 3) CHECK(lab.value("Row B") == "Promised: 2·E; Accepted in: 1·A; Adopted");

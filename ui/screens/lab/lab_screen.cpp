@@ -322,7 +322,7 @@ bool LabScreen::draw() {
   use_phone(layout.phone);
   refresh();
   animating |= analyse(layout);
-  subjects_.refresh(player_, analysis_.report(), comparison_, layout, shell_);
+  subjects_.refresh(player_, analysis_.report(), analysis_.repair(), comparison_, layout, shell_);
   announce_event();
   announce_end();
   update_menus();
@@ -414,7 +414,8 @@ bool LabScreen::analyse(const Layout& layout) {
   const bool shows_verdict = !(borrows() && runs_.borrowed()->hides_future()) &&
                              !has_open_question(make_frame()) && !subjects_.vote().is_open();
   const bool playing = player_.playback().playing();
-  const bool wants_repair = workspace_.shows_tool(layout) && workspace_.shows_panel(PanelId::progress);
+  const bool wants_repair = (workspace_.shows_tool(layout) && workspace_.shows_panel(PanelId::progress)) ||
+                            subjects_.told().wants_repair;
   const bool is_busy = analysis_.update(run->simulation(), playing, shows_verdict, wants_repair);
   return (compares() &&
           comparison_.analysis().update(run->beside()->simulation(), playing, shows_verdict, wants_repair)) ||

@@ -29,6 +29,7 @@ class SideAnalysis {
   }
 
   /// Returns the verdict on the run's present state, or null while there is none.
+  [[nodiscard]] const Repair* repair() const { return progress_ ? progress_->repair() : nullptr; }
   [[nodiscard]] const ProgressReport* report() const { return progress_ ? progress_->report() : nullptr; }
 
   void add_to(FrameSetting& frame) const {

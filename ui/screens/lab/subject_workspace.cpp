@@ -203,11 +203,11 @@ uint64_t SubjectWorkspace::go_back() {
   return place.moment.event;
 }
 
-void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress, BesideLab& beside,
+void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress, const Repair* repair, BesideLab& beside,
                                const Layout& layout, const Shell& shell) {
   if (!subject_) return;
   if (!comparison_) {
-    refresh_run(player, progress, layout, shell);
+    refresh_run(player, progress, repair, layout, shell);
   } else if (comparison_->refresh({choice(),
                                    beside.names(),
                                    {progress, beside.analysis().report()},
@@ -224,7 +224,7 @@ void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress
   layout.is_lecture ? vote_.follow(vote_place()) : vote_.close();
 }
 
-void SubjectWorkspace::refresh_run(RunPlayer& player, const ProgressReport* progress, const Layout& layout,
+void SubjectWorkspace::refresh_run(RunPlayer& player, const ProgressReport* progress, const Repair* repair, const Layout& layout,
                                    const Shell& shell) {
   const ObservedRun run = observed();
   cursor().advance(0);
@@ -252,12 +252,13 @@ void SubjectWorkspace::refresh_run(RunPlayer& player, const ProgressReport* prog
                       player.window().count,
                       player.playback().playing(),
                       max_rows};
-  if (std::exchange(described_, moment) != moment || (told_.wants_progress && progress != nullptr)) {
+  if (std::exchange(described_, moment) != moment || (told_.wants_progress && progress != nullptr) ||
+      (told_.wants_repair && repair != nullptr)) {
     is_at_opening_ = demonstration_ != nullptr && run_->journal().empty() &&
                      run_->now_us() <= demonstration_->opens_us &&
                      run_->simulation().situation().world.next_event_us() > demonstration_->opens_us;
     const std::string headline = told_.headline;
-    tell(player, step, progress);
+    tell(player, step, progress, repair);
     describe_scene(player, step, max_rows);
     list_steps();
     prediction_ = is_at_rest() || player.playback().playing()
@@ -272,7 +273,7 @@ void SubjectWorkspace::refresh_run(RunPlayer& player, const ProgressReport* prog
   strip_.read_share = pace_.is_on() && !shell.reduced_motion ? pace_.share() : 1;
 }
 
-void SubjectWorkspace::tell(RunPlayer& player, const StoryStep* step, const ProgressReport* progress) {
+void SubjectWorkspace::tell(RunPlayer& player, const StoryStep* step, const ProgressReport* progress, const Repair* repair) {
   const ObservedRun run = observed();
   const Observation& seen = player.observation();
   const Milestone* leading = step != nullptr ? &leading_milestone(*catalogue_, *step, subject_) : nullptr;
@@ -287,7 +288,7 @@ void SubjectWorkspace::tell(RunPlayer& player, const StoryStep* step, const Prog
         (run.event() + 1 < origins.size() && origins[run.event() + 1].kind == EventKind::action)));
   tells_heartbeat_ = step == nullptr && seen.event.heartbeat && !is_idle;
   if (step != nullptr)
-    told_ = tell_step(cursor().story(), *step, {seen, player.narration(), subject_, progress});
+    told_ = tell_step(cursor().story(), *step, {seen, player.narration(), subject_, progress, repair});
   else if (is_idle)
     told_ = {state_headline(seen)};
   else

@@ -61,7 +61,7 @@ class SubjectWorkspace {
   bool work(bool is_playing);
   /// Describes the player's moment, if that has changed, and moves on to the frame at `shell.now_s`.
   /// `progress` is the verdict, or null while there is none.
-  void refresh(RunPlayer& player, const ProgressReport* progress, BesideLab& beside, const Layout& layout,
+  void refresh(RunPlayer& player, const ProgressReport* progress, const Repair* repair, BesideLab& beside, const Layout& layout,
                const Shell& shell);
   /// Shows with motion how the run has come from event `from` to event `to`, once it is there.
   void arrive(uint64_t from, uint64_t to) { arrival_ = Arrival{from, to}; }
@@ -117,7 +117,7 @@ class SubjectWorkspace {
   StoryCursor& cursor();
   /// Returns the subject that Next keeps to, if it does not follow the story.
   [[nodiscard]] std::optional<Subject> only_subject() const { return follows_ ? std::nullopt : subject_; }
-  void tell(RunPlayer& player, const StoryStep* step, const ProgressReport* progress);
+  void tell(RunPlayer& player, const StoryStep* step, const ProgressReport* progress, const Repair* repair);
   void describe_scene(const RunPlayer& player, const StoryStep* step, size_t max_rows);
   /// Returns the event with which the current one is compared, if any.
   std::optional<uint64_t> previous_event(const StoryStep* step);
@@ -130,7 +130,7 @@ class SubjectWorkspace {
     return comparison_ ? comparison_->prediction() : prediction_;
   }
   [[nodiscard]] ClassVote::Place vote_place() const;
-  void refresh_run(RunPlayer& player, const ProgressReport* progress, const Layout& layout,
+  void refresh_run(RunPlayer& player, const ProgressReport* progress, const Repair* repair, const Layout& layout,
                    const Shell& shell);
   /// Returns the demonstrations, or else the ready-made comparisons, if the run is the untouched start.
   [[nodiscard]] std::vector<Invitation> invitations(bool of_comparisons) const;

@@ -397,15 +397,19 @@ ProgressText explain_progress(const Simulation& simulation, const ProgressReport
   return {describe_verdict(simulation, report), writer.network(), writer.beliefs(), writer.causes()};
 }
 
+std::string repair_commands(const Repair& repair, const std::vector<std::string>& names) {
+  std::string commands;
+  for (const Action& action : repair.actions)
+    append_item(commands, &action == &repair.actions.back() ? " and " : ", ", repair_command(action, names));
+  return commands;
+}
+
 ProgressPart describe_repair(const Repair& repair, const std::vector<std::string>& names) {
   if (repair.actions.empty())
     return {"No repair was found",
             repair.gave_up ? "The search gave up at its limit, so there may be one."
                            : "No restart, and no repair of a link or a disk, is both safe and enough."};
-  std::string commands;
-  for (const Action& action : repair.actions)
-    append_item(commands, &action == &repair.actions.back() ? " and " : ", ", repair_command(action, names));
-  ProgressPart part{capital(commands)};
+  ProgressPart part{capital(repair_commands(repair, names))};
   ServerSet removed = 0;
   for (const Action& action : repair.later_actions) removed |= server_bit(action.a);
   if (removed != 0)

@@ -32,6 +32,8 @@ struct ProgressText {
 
 /// The network and the beliefs are those of the simulation's current event.
 ProgressText explain_progress(const Simulation& simulation, const ProgressReport& report);
+/// Returns "restart B and heal A–C".
+std::string repair_commands(const Repair& repair, const std::vector<std::string>& names);
 /// The headline is a command, such as "Heal A–C", or says that no repair was found.
 ProgressPart describe_repair(const Repair& repair, const std::vector<std::string>& names);
 /// Returns that headline and its detail as whole sentences.

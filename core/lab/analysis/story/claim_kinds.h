@@ -119,7 +119,7 @@ inline constexpr ClaimKind kLogIsLonger{"{s}'s is longer"};
 inline constexpr ClaimKind kFollowNow{"{set} {follows|follow} {o} now"};
 inline constexpr ClaimKind kHadMissed{"{s} had missed {n} {final} {#entry|entries}"};
 inline constexpr ClaimKind kInstalledSnapshot{
-    "{s} has installed a snapshot from {o}, which has compacted its log"};
+    "{s} has installed a snapshot from {o}"};
 inline constexpr ClaimKind kFollowsInEpoch{"{s} now follows {o} in {epoch} {b}"};
 inline constexpr ClaimKind kKnowsDecided{"knows what is {final} up to index {i}", belief};
 inline constexpr ClaimKind kLogWasComplete{"its log was already complete up to there"};
@@ -134,6 +134,7 @@ inline constexpr ClaimKind kLostInCrash{"{s} loses {e}, which is not on its disk
 inline constexpr ClaimKind kNewLeadersLog{"the new {leader}'s log"};
 inline constexpr ClaimKind kLeadersLog{"the log of the {leader}, {s},"};
 inline constexpr ClaimKind kHasInstead{"has {e} at index {i} instead"};
+inline constexpr ClaimKind kHasRetryInstead{"has another attempt of {e} at index {i} instead"};
 inline constexpr ClaimKind kLacksIt{"does not have it"};
 inline constexpr ClaimKind kNeverDecided{"that is safe, because {e} was never {final}"};
 inline constexpr ClaimKind kCopyNeverDecided{"that is safe, because this copy of {e} was never {final}"};
@@ -223,6 +224,12 @@ inline constexpr ClaimKind kClientsUnanswered{"the clients get no answers"};
 
 // --- Rest
 
+inline constexpr ClaimKind kStuck{"still stuck"};
+inline constexpr ClaimKind kRecovered{"recovered after {t}"};
+inline constexpr ClaimKind kRecoveredOften{"recovered from {n} gaps of up to {t}"};
+inline constexpr ClaimKind kGapLasted{"no {leader} could {decide} for {t}"};
+inline constexpr ClaimKind kGapsLasted{"no {leader} could {decide} for up to {t} at a time"};
+inline constexpr ClaimKind kRepair{"to repair the cluster, {text}"};
 inline constexpr ClaimKind kRecordingEnds{"the recording ends here"};
 inline constexpr ClaimKind kLimitReached{"the run has reached its limit, and has not come to rest"};
 inline constexpr ClaimKind kRepeats{"from here on, the same thing happens again and again"};

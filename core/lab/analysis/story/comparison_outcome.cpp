@@ -3,113 +3,104 @@
 #include <algorithm>
 
 #include "analysis/metrics/log_transfer.h"
+#include "analysis/story/claim_kinds.h"
+#include "analysis/story/comparison_claims.h"
 #include "analysis/story/comparison_story.h"
-#include "analysis/story/phrases.h"
+#include "analysis/story/rest_result.h"
 #include "base/ascii.h"
-#include "base/quantity.h"
-#include "base/text.h"
-#include "view/describe_text.h"
-#include "view/named_text.h"
 
 namespace paxoscope {
 namespace {
 
-std::string outage_text(TimeUs time_us) {
-  return format_metric(MetricDefinition::Unit::duration, time_us);
-}
-
 /// Says for how long no leader could decide until `now_us`, which is what the strip shows.
-std::string gaps_clause(const AvailabilityRecord& record, TimeUs now_us) {
+void add_gaps(Sentences& said, const AvailabilityRecord& record, TimeUs now_us) {
+  using namespace claims;
   const GapSummary gaps = record.gaps_until(now_us);
   const DecidingSpan& last = record.spans_until(now_us).back();
-  if (gaps.count == 0) return last.is_start_up ? "is still starting" : "can decide throughout";
-  const std::string longest = outage_text(gaps.longest_us);
-  if (gaps.count > 1) return concat("cannot decide for up to ", longest, " at a time");
-  return concat("cannot decide for ", longest, last.is_gap() ? " so far" : "");
+  said.add(Join::space,
+           gaps.count == 0 ? (last.is_start_up ? kStillStarting : kNoGap)
+           : gaps.count > 1 ? kSeveralGaps
+           : last.is_gap() ? kOpenGap : kOneGap,
+           {.count = gaps.count, .time_us = gaps.longest_us});
+  if (is_gap_between_configurations(record.spans_until(now_us))) said.add(Join::space, kWhileReconfiguring);
 }
 
 /// Says how long requests waited, with a figure of the Metrics tool. It never says that none did, because a
 /// request may have lost its server.
-std::string waiting_clause(const Run& side, const RunMetrics& metrics) {
+void add_waiting(Sentences& said, const Run& side, const RunMetrics& metrics) {
+  using namespace claims;
   if (metrics.downtime_us == 0) {
     // One of the user's requests can wait long without an outage, while others complete.
-    const bool is_slow =
-        !metrics.has_clients && metrics.total.max_us > side.scenario().world.election_timeout_us;
-    return is_slow ? concat(" (one request takes ", outage_text(metrics.total.max_us), ")") : "";
+    if (!metrics.has_clients && metrics.total.max_us > side.scenario().world.election_timeout_us)
+      said.add(Join::parenthesis, kSlowRequest, {.time_us = metrics.total.max_us});
+    return;
   }
   // Nothing but the end of the run limits the wait of a single request that is still open at rest.
   const bool is_open = !metrics.has_clients &&
                        metrics.downtime_us > side.simulation().state().downtime.downtime_us(side.now_us());
-  return is_open ? concat(" (a request waits for the last ", outage_text(metrics.downtime_us), " of the run)")
-                 : concat(" (downtime for clients: ", outage_text(metrics.downtime_us), ")");
+  said.add(Join::parenthesis, is_open ? kRequestWaits : kClientDowntime, {.time_us = metrics.downtime_us});
 }
 
-/// Says what becomes of the side's leader, as the end of a clause.
-std::string leader_clause(const Run& side, const RunMetrics& metrics, const AvailabilityRecord& record) {
-  if (metrics.outcome == RunOutcome::unstable) return " and keeps changing its leader";
-  if (metrics.leader_changes > 1) return concat(" and changes its leader ", metrics.leader_changes, " times");
-  const DecidingSpan& last = record.spans_until(metrics.end_us).back();
-  if (metrics.leader_changes == 1)
-    return last.leader != 0 ? concat(", and ", server_name(side.names(), last.leader), " takes over")
-                            : " and changes its leader once";
-  return record.gaps_until(metrics.end_us).count == 0 ? " and keeps its leader" : ", but keeps its leader";
-}
-
-/// Returns whether there is just one gap, and it lies between the leaders of two configurations.
-bool is_gap_between_configurations(const AvailabilityRecord& record, TimeUs now_us) {
-  const std::span<const DecidingSpan> spans = record.spans_until(now_us);
-  if (record.gaps_until(now_us).count != 1) return false;
-  for (size_t i = 1; i + 1 < spans.size(); ++i)
-    if (spans[i].is_gap())
-      return spans[i - 1].leader != 0 && spans[i + 1].epoch.configuration > spans[i - 1].epoch.configuration;
-  return false;
+/// Says what becomes of the side's leader.
+void add_leader(Sentences& said, const RunMetrics& metrics, const AvailabilityRecord& record) {
+  using namespace claims;
+  const ServerId leader = record.spans_until(metrics.end_us).back().leader;
+  if (metrics.outcome == RunOutcome::unstable)
+    said.add(Join::and_item, kKeepsChangingLeader);
+  else if (metrics.leader_changes == 0)
+    said.add(record.gaps_until(metrics.end_us).count == 0 ? Join::and_item : Join::but, kKeepsLeader);
+  else if (metrics.leader_changes == 1 && leader != 0)
+    said.add(Join::and_clause, kTakesOver, {leader});
+  else
+    said.add(Join::and_item, metrics.leader_changes == 1 ? kChangesLeaderOnce : kChangesLeader,
+             {.count = metrics.leader_changes});
 }
 
 /// Says what becomes of one side, without its name: "can decide throughout and keeps its leader".
-std::string outcome_clause(const Run& run, const ComparisonOutcome& outcome, size_t side) {
-  const Run& own = side_of(run, side);
+Sentences outcome_clause(const Run& run, const ComparisonOutcome& outcome, size_t side) {
+  using namespace claims;
   const RunMetrics& metrics = outcome.metrics(side);
   const AvailabilityRecord& record = outcome.availability(side);
+  Sentences said;
   if (metrics.outcome == RunOutcome::stuck) {
     const ServerId leader = record.spans_until(run.now_us()).back().leader;
-    if (leader == 0) return concat("is ", kStillDown);
-    return concat("is ", kStillDown, " for its clients, although ", server_name(own.names(), leader),
-                  " leads a quorum");
+    if (leader == 0) return said.add(Join::space, kIsDown);
+    return said.add(Join::space, kIsDownForClients).add(Join::although, kLeadsQuorum, {leader});
   }
-  return concat(gaps_clause(record, run.now_us()),
-                is_gap_between_configurations(record, run.now_us()) ? " while it changes configuration" : "",
-                waiting_clause(own, metrics), leader_clause(own, metrics, record));
+  add_gaps(said, record, run.now_us());
+  add_waiting(said, side_of(run, side), metrics);
+  add_leader(said, metrics, record);
+  return said;
 }
 
-/// Returns the rule that keeps a side from recovering, as the end of a sentence. It may be empty.
-std::string cause_clause(const RunMetrics& metrics, const ProgressReport* report) {
-  if (metrics.outcome == RunOutcome::recovers || report == nullptr) return "";
+/// Names the rule that keeps a side from recovering, as the end of a sentence. The result may be empty.
+Sentences cause_clause(const RunMetrics& metrics, const ProgressReport* report) {
+  Sentences said;
+  if (metrics.outcome == RunOutcome::recovers || report == nullptr) return said;
   if (report->diagnosis.causes.empty())
-    return report->is_certain ? ", because no server reaches a quorum" : "";
+    return report->is_certain ? said.add(Join::because, claims::kNoServerHasQuorum) : said;
   std::string rule = report->diagnosis.causes.front().rule->text;
-  rule.pop_back();
   // A name such as PreVote keeps its capital.
   const std::string first_word = rule.substr(0, rule.find(' '));
   if (first_word.substr(1) == ascii_lowercase(first_word.substr(1)))
     rule.replace(0, 1, ascii_lowercase(rule.substr(0, 1)));
-  return ", because " + rule;
+  return said.add(Join::because, claims::kStallRule).naming(rule);
 }
 
-/// Returns "B sends 20 entries and C 19, in 50 ms", or nothing if no server has joined.
-std::string transfer_clause(const Run& side) {
+/// Says "B sends 20 entries and C 19, in 50 ms". The result is empty if no server has joined.
+Sentences transfer_clause(const Run& side) {
+  using namespace claims;
   const LogTransfer transfer = measure_log_transfer(side.simulation());
   ServerSet senders = 0;
   for (ServerId id = 1; id <= kMaxServers; ++id)
     if (transfer.entries[id] > 0) senders |= server_bit(id);
-  std::string text;
+  Sentences said;
+  size_t position = 0;
   for (const ServerId id : servers_in(senders)) {
-    const std::string name = server_name(side.names(), id);
-    const bool is_last = (senders >> 1) < server_bit(id);
-    text += text.empty() ? concat(name, is_last ? " alone" : "", " sends ",
-                                  quantity(transfer.entries[id], "entry", "entries"))
-                         : concat(is_last ? " and " : ", ", name, " ", transfer.entries[id]);
+    const ClaimKind& kind = position > 0 ? kSendsToo : count_of(senders) == 1 ? kSendsAlone : kSends;
+    said.add(list_join(position++, count_of(senders), Join::comma), kind, {.server = id, .count = transfer.entries[id]});
   }
-  return text.empty() ? text : concat(text, ", in ", outage_text(transfer.duration_us));
+  return senders == 0 ? said : said.add(Join::comma, kTransferTakes, {.time_us = transfer.duration_us});
 }
 
 }  // namespace
@@ -130,37 +121,55 @@ bool ComparisonOutcome::advance(uint64_t max_events) {
   return is_complete_;
 }
 
-std::optional<std::string> outcome_headline(const ComparisonOutcome& outcome, size_t side, TimeUs now_us) {
+Sentences outcome_claims(const ComparisonOutcome& outcome, size_t side, TimeUs now_us) {
   const RunOutcome ending = outcome.metrics(side).outcome;
-  if (ending == RunOutcome::stuck) return concat(capital(kStillDown), ".");
+  if (ending == RunOutcome::stuck) return Sentences().say(claims::kEndsDown);
   const AvailabilityRecord& record = outcome.availability(side);
   const GapSummary gaps = record.gaps_until(now_us);
   if (ending != RunOutcome::recovers || gaps.count == 0 || record.spans_until(now_us).back().leader == 0)
-    return std::nullopt;
-  return gaps.count == 1
-             ? concat("Recovered after ", outage_text(gaps.longest_us), ".")
-             : concat("Recovered from ", gaps.count, " gaps of up to ", outage_text(gaps.longest_us), ".");
+    return {};
+  return recovery_headline(gaps);
+}
+
+std::optional<std::string> outcome_headline(const ComparisonOutcome& outcome, size_t side, TimeUs now_us) {
+  const Sentences said = outcome_claims(outcome, side, now_us);
+  return said.empty() ? std::nullopt : std::optional(said.text({}));
+}
+
+Sentences closing_claims(const Run& run, const ComparisonOutcome& outcome, const SideNames& names,
+                         const std::array<const ProgressReport*, 2>& reports) {
+  using namespace claims;
+  const auto clause = [&](size_t side) { return outcome_clause(run, outcome, side); };
+  const auto cause = [&](size_t side) { return cause_clause(outcome.metrics(side), reports[side]); };
+  // Two durations are alike if they are rounded to the same.
+  const auto are_alike = [&](const Sentences& one, const Sentences& other) {
+    const Phrases phrases{run.names(), {}};
+    return Sentences().say(kBothSides).add(one).text(phrases) == Sentences().say(kBothSides).add(other).text(phrases);
+  };
+  Sentences said;
+  if (are_alike(clause(0), clause(1))) {
+    said.say(kBothSides).add(clause(0));
+    if (are_alike(cause(0), cause(1))) said.add(cause(0));
+  } else {
+    // The side that fares worse comes last, with its cause.
+    const size_t last = outcome.metrics(0).outcome > outcome.metrics(1).outcome ? 0 : 1, first = 1 - last;
+    said.say(kSide, {.count = first}).naming(names[first]).add(clause(first));
+    said.add(Join::semicolon, kSide, {.count = last}).naming(names[last]).add(clause(last)).add(cause(last));
+  }
+  bool has_transfer = false;
+  for (const size_t side : {0U, 1U}) {
+    const Sentences transfer = transfer_clause(side_of(run, side));
+    if (transfer.empty()) continue;
+    if (!has_transfer) said.say(kLogsTransferred);
+    said.add(has_transfer ? Join::semicolon : Join::colon, kInSide, {.count = side}).naming(names[side]).add(transfer);
+    has_transfer = true;
+  }
+  return said;
 }
 
 std::string compare_outcomes(const Run& run, const ComparisonOutcome& outcome, const SideNames& names,
                              const std::array<const ProgressReport*, 2>& reports) {
-  SideNames clauses, causes, transfers;
-  for (const size_t side : {0U, 1U}) {
-    clauses[side] = outcome_clause(run, outcome, side);
-    causes[side] = cause_clause(outcome.metrics(side), reports[side]);
-    transfers[side] = transfer_clause(side_of(run, side));
-  }
-  // The side that fares worse comes last, with its cause.
-  const size_t last = outcome.metrics(0).outcome > outcome.metrics(1).outcome ? 0 : 1, first = 1 - last;
-  std::string text = clauses[0] == clauses[1] ? concat("Both end alike: each ", clauses[0],
-                                                       causes[0] == causes[1] ? causes[0] : "", ".")
-                                              : concat(names[first], " ", clauses[first], "; ", names[last],
-                                                       " ", clauses[last], causes[last], ".");
-  std::string sent;
-  for (const size_t side : {0U, 1U})
-    if (!transfers[side].empty()) append_item(sent, "; ", "in ", names[side], ", ", transfers[side]);
-  if (!sent.empty()) append_sentences(text, concat("New servers get the log: ", sent, "."));
-  return text;
+  return closing_claims(run, outcome, names, reports).text({run.names(), {}});
 }
 
 }  // namespace paxoscope

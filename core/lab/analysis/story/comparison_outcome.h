@@ -6,6 +6,7 @@
 #include <string>
 
 #include "analysis/metrics/measured_run.h"
+#include "analysis/story/story_claim.h"
 
 namespace paxoscope {
 
@@ -36,10 +37,13 @@ class ComparisonOutcome {
 
 /// Returns "Recovered after 1.20 s." or "Still down." for a side that is at rest at `now_us`. Returns nothing
 /// if the side could decide throughout, or has not settled.
+Sentences outcome_claims(const ComparisonOutcome& outcome, size_t side, TimeUs now_us);
 std::optional<std::string> outcome_headline(const ComparisonOutcome& outcome, size_t side, TimeUs now_us);
 
 /// Returns a sentence with each side's gaps, its downtime and their cause, and another one if servers were
 /// added. `run` must be at rest. `reports` are the verdicts on its sides; without them, no cause is named.
+Sentences closing_claims(const Run& run, const ComparisonOutcome& outcome, const SideNames& names,
+                         const std::array<const ProgressReport*, 2>& reports);
 std::string compare_outcomes(const Run& run, const ComparisonOutcome& outcome, const SideNames& names,
                              const std::array<const ProgressReport*, 2>& reports);
 

@@ -294,12 +294,12 @@ ServerSet unaware_of_removal(const ClusterFacts& facts, const ClusterStanding& s
   return unaware;
 }
 
-Sentences describe_fault(const ClusterFacts& facts, ServerId leader) {
+Sentences describe_fault(const ClusterFacts& facts, ServerId leader, ServerSet stopped) {
   const ClusterStanding standing(facts);
   StandingWriter writer(facts, standing);
   if (writer.missing_quorum() || leader == 0) return writer.take();
-  if (!standing.network.is_running(leader)) return Sentences().say(claims::kWasLeader, {leader});
-  writer.leader_reach(leader);
+  if (contains(stopped, leader)) return Sentences().say(claims::kWasLeader, {leader});
+  if (standing.network.is_running(leader)) writer.leader_reach(leader);
   return writer.take();
 }
 

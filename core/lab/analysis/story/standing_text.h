@@ -14,8 +14,8 @@ Sentences quorum_size(const ClusterFacts& facts, ServerId id, QuorumUse use);
 Sentences why_unreached(const World& world, ServerId from, ServerSet& servers);
 
 /// Says what a fault leaves of the leader's quorum. `leader` led just before it, or is 0. The result is empty
-/// if the fault changes nothing about that.
-Sentences describe_fault(const ClusterFacts& facts, ServerId leader);
+/// if the fault changes nothing about that. It has crashed or paused the servers `stopped`.
+Sentences describe_fault(const ClusterFacts& facts, ServerId leader, ServerSet stopped);
 
 /// Returns the running servers that a committed change has removed, and that still act as members.
 ServerSet unaware_of_removal(const ClusterFacts& facts, const ClusterStanding& standing);

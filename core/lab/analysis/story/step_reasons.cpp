@@ -218,10 +218,15 @@ class ReasonWriter {
     return true;
   }
 
+  [[nodiscard]] bool is_replaced_by_retry() const {
+    const uint64_t request = milestone_.entry().request;
+    return request != 0 && facts_.entry(milestone_.server, milestone_.index()).request == request;
+  }
+
   /// Returns whether the story tells of the lost request at another index, or a log has it there now.
   [[nodiscard]] bool has_other_copy() const {
     const uint64_t request = milestone_.entry().request;
-    if (request == 0) return false;
+    if (request == 0 || is_replaced_by_retry()) return request != 0;
     for (const StoryStep& step : moment_.story.steps())
       for (const Milestone& other : step.milestones)
         if (other.entry().request == request && other.index() != milestone_.index() &&
@@ -259,8 +264,9 @@ class ReasonWriter {
     if (rule == nullptr) return true;
     if (*rule == 0 && !is_plural) said_.quote(kReport, first_sentence_of(moment_.event.reasons));
     said_
-        .add(moment_.story.catalogue().has_leader() ? describe_fault(facts_, milestone_.other)
-                                                    : describe_reach(moment_, true))
+        .add(moment_.story.catalogue().has_leader()
+                 ? describe_fault(facts_, milestone_.other, *rule == 0 ? milestone_.servers : 0)
+                 : describe_reach(moment_, true))
         .quote(kModelRule, rule);
     return true;
   }
@@ -336,7 +342,9 @@ class ReasonWriter {
   void stepped_down() {
     const ServerFacts server = facts_.server(milestone_.server);
     const Epoch higher = std::max(server.facts.promised, server.aims.follows);
-    if (!supersedes(higher, milestone_.epoch)) return;
+    // A Multi-Paxos leader can promise a higher ballot long before it steps down.
+    const Epoch known = moment_.story.run().facts_at(milestone_.event - 1)->server(server.id).facts.promised;
+    if (!supersedes(higher, known)) return;
     say(claims::kWasInEpoch)
         .add(Join::and_clause, claims::kLearnsOfEpoch, {.server = server.id, .epoch = higher});
     if (milestone_.other != 0) say(claims::kToldBy, Join::comma);
@@ -349,7 +357,10 @@ class ReasonWriter {
       if (world_->host(id)->disk.state() == DiskState::full) missing |= server_bit(id);
     add_quorum(milestone_.server, QuorumUse::accepting, Join::sentence);
     said_.add(why_unreached(*world_, milestone_.server, missing));
-    say_of(missing, claims::kInHigherEpoch);
+    ServerSet ahead = 0;
+    for (const ServerId id : servers_in(missing))
+      if (supersedes(facts_.server(id).facts.promised, milestone_.epoch)) ahead |= server_bit(id);
+    say_of(ahead, claims::kInHigherEpoch);
   }
 
   void entry_lost() {
@@ -358,18 +369,26 @@ class ReasonWriter {
     const ServerId id = milestone_.server, owner = facts_.server(id).facts.promised.owner;
     const ClaimValues at_leader{.server = owner != 0 ? owner : id, .index = loss.index};
     said_.say(at_leader.server == id ? kNewLeadersLog : kLeadersLog, at_leader);
-    if (facts_.identity(id, loss.index) != 0)
+    if (is_replaced_by_retry())
+      said_.add(Join::space, kHasRetryInstead, at_leader).about(facts_.entry(id, loss.index));
+    else if (facts_.identity(id, loss.index) != 0)
       said_.add(Join::space, kHasInstead, at_leader)
           .about(facts_.entry(id, loss.index), loss.has_successor ? "later " : "");
     else
       said_.add(Join::space, kLacksIt, at_leader).about(loss.name);
     const bool is_copy = has_other_copy();
     say(is_copy ? kCopyNeverDecided : kNeverDecided).about(loss.name, loss.has_successor ? "earlier " : "");
+    if (!is_replaced_by_retry()) remaining_holders(is_copy);
+    if (loss.count > 1) said_.say(kLaterLosses, {.server = id, .index = loss.index, .count = loss.count - 1});
+  }
+
+  void remaining_holders(bool is_copy) {
+    using namespace claims;
+    const auto& loss = milestone_.as<LossDetail>();
     ServerSet holders = 0;
     for (const ServerId other : servers_in(facts_.servers()))
       if (facts_.entry(other, loss.index) == loss.name) holders |= server_bit(other);
     say(holders == 0 ? kInNoLogThere : is_copy ? kOnlyHoldersThere : kOnlyHolders, Join::sentence, holders);
-    if (loss.count > 1) said_.say(kLaterLosses, {.server = id, .index = loss.index, .count = loss.count - 1});
   }
 
   const StepMoment& moment_;

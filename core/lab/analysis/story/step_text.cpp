@@ -6,6 +6,7 @@
 #include "analysis/story/claim_kinds.h"
 #include "analysis/story/leaderless_text.h"
 #include "analysis/story/repair_text.h"
+#include "analysis/story/rest_result.h"
 #include "analysis/story/standing_text.h"
 #include "analysis/story/step_reasons.h"
 #include "analysis/subjects/adoption.h"
@@ -145,12 +146,14 @@ StepClaims claims_of_rest(const StepMoment& moment, const Milestone& rest, const
                                                                                        : Stage::appended};
   if (!standing.waiting.empty())
     topic = {.stage = Stage::appended, .detail = EntryDetail{standing.waiting.front().name}};
-  return {rest_headline(*facts.world(), rest),
+  StepClaims said{rest_headline(*facts.world(), rest),
           describe_rest(moment.phrases, facts, standing, rest,
                         has_rule ? setting.progress->diagnosis.causes.front().rule->text : ""),
           {},
           subject_of(moment.story.catalogue(), topic),
           wants_rule && setting.progress == nullptr};
+  add_result(said, moment.story, rest, setting, !wants_rule && standing.leader == 0);
+  return said;
 }
 
 /// `is_safe`: the protocol's rules hold in this run.
@@ -228,7 +231,7 @@ ToldStep tell_step(const Story& story, const StoryStep& step, const StepSetting&
   const Phrases phrases = phrases_of(story.run());
   const StepClaims said = claims_of_step(story, step, setting);
   return {said.headline.text(phrases), said.reason.text(phrases), said.remark.text(phrases), said.subject,
-          said.wants_progress};
+          said.wants_progress, said.wants_repair};
 }
 
 std::string step_label(const Story& story, const StoryStep& step, std::optional<Subject> view) {

@@ -11,6 +11,7 @@
 namespace paxoscope {
 
 struct ProgressReport;  // analysis/availability/progress_check.h
+struct Repair;  // analysis/availability/repair_search.h
 
 /// What is said of a step. Its claims refer to the story's milestones, and are valid as long as those are.
 struct StepClaims {
@@ -19,6 +20,7 @@ struct StepClaims {
   Sentences remark = {};
   std::optional<Subject> subject = {};
   bool wants_progress = false;
+  bool wants_repair = false;
 };
 
 /// The same as text.
@@ -29,6 +31,7 @@ struct ToldStep {
   std::optional<Subject> subject = {};  ///< The view that shows it best.
   /// The reason would say more with StepSetting::progress.
   bool wants_progress = false;
+  bool wants_repair = false;  ///< The same for StepSetting::repair.
 };
 
 /// The run's current event, which must be the step's. The last step can be told at any later event too.
@@ -37,6 +40,7 @@ struct StepSetting {
   std::span<const LessonStep> narration = {};
   std::optional<Subject> view = {};  ///< If the step also concerns this subject, the headline is about that.
   const ProgressReport* progress = nullptr;
+  const Repair* repair = nullptr;
 };
 
 StepClaims claims_of_step(const Story& story, const StoryStep& step, const StepSetting& setting);

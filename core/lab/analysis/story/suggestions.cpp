@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "analysis/availability/trial_pace.h"
+#include "analysis/story/standing_text.h"
 #include "base/text.h"
 #include "replica/subjects.h"
 #include "world/world.h"
@@ -41,6 +42,10 @@ std::vector<Suggestion> suggest_actions(const Phrases& phrases, const ClusterFac
   };
   std::vector<Suggestion> found;
 
+  if (const ServerId removed = first_of(unaware_of_removal(facts, standing)))
+    found.push_back({concat("Stop the removed server ", phrases.name(removed)),
+                     "Does the cluster settle?",
+                     {{.kind = ActionKind::crash, .a = removed}}});
   if (can_heal(world))
     found.push_back(
         {"Heal the network",

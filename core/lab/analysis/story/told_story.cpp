@@ -1,6 +1,7 @@
 #include "analysis/story/told_story.h"
 
 #include "analysis/availability/progress_check.h"
+#include "analysis/availability/repair_search.h"
 #include "base/text.h"
 #include "engine/run/run.h"
 #include "protocols.h"
@@ -15,9 +16,12 @@ ToldStep tell_step_of(const Run& run, const Story& story, const StoryStep& step,
   const std::vector<LessonStep> narration =
       run.options().plays == Side::right ? std::vector<LessonStep>() : run.lesson();
   ToldStep told = tell_step(story, step, {seen, narration, view});
-  if (!told.wants_progress) return told;
-  const ProgressReport report = check_progress(run.world());
-  return tell_step(story, step, {seen, narration, view, &report});
+  std::optional<ProgressReport> report;
+  if (told.wants_progress) told = tell_step(story, step, {seen, narration, view, &report.emplace(check_progress(run.world()))});
+  // A comparison has no room for a repair on each side.
+  if (!told.wants_repair || run.beside() != nullptr || run.options().plays == Side::right) return told;
+  const Repair repair = find_repair(run.world());
+  return tell_step(story, step, {seen, narration, view, report ? &*report : nullptr, &repair});
 }
 
 Result<ToldStory> tell_story(const Run& original, TimeUs until_us, uint64_t until_event) {

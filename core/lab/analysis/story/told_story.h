@@ -21,7 +21,7 @@ struct ToldStory {
   std::vector<Step> steps;
 };
 
-/// Tells the step at the run's current event, with a verdict on progress if it needs one.
+/// Tells the step at the run's current event, with a verdict on progress and a repair if it needs them.
 ToldStep tell_step_of(const Run& run, const Story& story, const StoryStep& step,
                       std::optional<Subject> view = {});
 
