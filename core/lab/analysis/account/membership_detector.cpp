@@ -41,6 +41,7 @@ void MembershipDetector::observe(const ServerChange& change, Milestones& found) 
       !newest_.committed) {
     retracted_ = std::exchange(newest_, known.back()).id;
     awaits_commit_ = false;
+    distant_ = unheard_ = 0;
   }
   for (const Configuration& next : known) {
     if (next.id == newest_.id) newest_.committed |= next.committed;
