@@ -1,7 +1,9 @@
 // The clusters and the actions of a user who experiments at random.
 #pragma once
 
+#include <cstdlib>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "analysis/facts/simulated_facts.h"
@@ -17,6 +19,15 @@ inline constexpr const char* kVariants[] = {
     "omnipaxos",  "omnipaxos-calm",   "raft", "raft-prevote", "raft-checkquorum", "raft-both",
     "multipaxos", "multipaxos-quiet", "vr",   "vr-diskless"};
 
+/// Returns the first and the last seed: 1 and `count`, unless PAXOSCOPE_SEEDS gives a range such as 101-200.
+inline std::pair<uint64_t, uint64_t> seed_range(uint64_t count) {
+  const char* range = std::getenv("PAXOSCOPE_SEEDS");
+  if (range == nullptr) return {1, count};
+  char* end = nullptr;
+  const uint64_t first = std::strtoull(range, &end, 10);
+  return {first, *end == '-' ? std::strtoull(end + 1, nullptr, 10) : first};
+}
+
 /// The scenario is short, so that most stories continue beyond its end.
 inline std::string random_scenario(const char* protocol, Rng& rng, const char* client_settings = "") {
   const auto servers = 3 + rng.below(7);
@@ -26,6 +37,7 @@ inline std::string random_scenario(const char* protocol, Rng& rng, const char* c
       is_flexible ? "\nwrite_quorum = 2" : "",
       "\nfirst_leader = \"A\"\nelection_timeout = \"400ms\"\n[network]\nlatency = ",
       rng.below(2) == 0 ? "\"10ms\"" : "[\"2ms\", \"20ms\"]",
+      rng.below(5) == 0 ? "\n[disk]\nlatency = \"3ms\"" : "",
       "\n[options]\nresubmit = ", rng.below(4) == 0 ? "true" : "false",
       "\ntextbook = ", rng.below(3) != 0 ? "true" : "false",
       rng.below(6) == 0 ? concat("\n[[client]]\nserver = \"B\"\nthink = \"200ms\"", client_settings) : "",
@@ -49,7 +61,9 @@ inline std::vector<std::string> random_actions(const Run& run, Rng& rng, int num
   const auto change_to = [](ServerSet next) { return "reconfigure " + name_list({}, next, ","); };
   const ServerSet all = (server_bit(count) << 1) - server_bit(1),
                   side = (rng.next() | server_bit(target)) & all;
-  switch (rng.below(14)) {
+  const std::string other = server_label((target + rng.below(count - 1)) % count + 1);
+  const auto one_of = [&](std::initializer_list<std::string> actions) { return actions.begin()[rng.below(actions.size())]; };
+  switch (rng.below(21)) {
     case 0:
     case 1:
       return {"crash " + name};
@@ -79,8 +93,23 @@ inline std::vector<std::string> random_actions(const Run& run, Rng& rng, int num
         return {concat("drop ", messages[rng.below(messages.size())].id)};
       return {};
     case 11:
-      if (rng.below(3) == 0) return {concat("propose ", name, " get x")};
-      [[fallthrough]];
+      return {concat("propose ", name, one_of({" get x", " get x", " get y", " cas x 0 1"}))};
+    case 12:
+      return {concat("cut ", name, ">", other)};
+    case 13: {
+      std::string links;
+      for (const ServerId id : servers_in(side & ~server_bit(target))) append_item(links, ",", server_label(id), ">", name);
+      if (links.empty()) return {};
+      return {"cut " + links};
+    }
+    case 14:
+      return {one_of({"loss all 10%", concat("loss ", name, "-", other, " 40%"), concat("flap ", name, "-", other, " 700ms")})};
+    case 15:
+      return {concat("disk ", name, one_of({" full", " full", " slow 150ms", " ok"}))};
+    case 16:
+      return {"snapshot " + name};
+    case 17:
+      return {concat("client add ", name, " closed 300ms put 1, get 1")};
     default:
       return {concat("propose ", name, " u=", number)};
   }

@@ -36,7 +36,11 @@ inline bool is_borne_out(const Milestone& milestone, const Observation& seen, co
   const auto has_entry = [&](const ServerView& one) {
     const LogCell* cell = cell_at(one, milestone.index());
     if (cell == nullptr) return false;
-    if (cell->shadow.ballot && cell->attempt_id != milestone.entry().identity) return false;
+    // Each attempt of a request is an entry of its own.
+    if ((cell->shadow.ballot && cell->attempt_id != milestone.entry().identity) ||
+        (cell->content == CellContent::command && world.host(one.id)->storage().at(cell->index) != nullptr &&
+         world.host(one.id)->storage().at(cell->index)->identity() != milestone.entry().identity))
+      return false;
     if (milestone.entry().kind == EntryName::Kind::change) return cell->state == CellState::stop_sign;
     if (milestone.entry().kind == EntryName::Kind::no_op) return cell->content != CellContent::command;
     return cell->label == milestone.entry().label;
@@ -181,7 +185,8 @@ inline bool is_borne_out(const Milestone& milestone, const Observation& seen, co
              all_named([&](const ServerView& one) {
                std::vector<Configuration> known;
                world.host(one.id)->storage().configurations(known);
-               return one.joining != 0 || known.size() > 1;
+               return std::max(world.host(one.id)->facts.joins, known.empty() ? 0 : known.back().id) >=
+                      milestone.as<MembersDetail>().configuration;
              });
     case Stage::partition_bridged:
       return std::all_of(seen.servers.begin(), seen.servers.end(), [&](const ServerView& one) {

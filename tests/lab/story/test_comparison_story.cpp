@@ -5,10 +5,13 @@
 #include <string>
 #include <vector>
 
+#include "analysis/metrics/experiment.h"
 #include "analysis/metrics/log_transfer.h"
 #include "analysis/story/prediction.h"
 #include "analysis/story/story_slides.h"
 #include "analysis/story/told_story.h"
+#include "analysis/sweep/seed_run.h"
+#include "analysis/sweep/sweep_plan.h"
 #include "engine/file/lesson_text.h"
 #include "engine/file/warnings.h"
 #include "engine/file/writer.h"
@@ -20,6 +23,7 @@
 #include "lesson/story_lesson.h"
 #include "scenarios/builtin.h"
 #include "tests/effort.h"
+#include "tests/lab/story/comparison_checks.h"
 #include "tests/lab/story/random_user.h"
 #include "tests/required.h"
 #include "view/lookup.h"
@@ -100,40 +104,58 @@ void check_spans(const Run& side, std::span<const DecidingSpan> spans) {
   }
 }
 
-void check_closing_sentence(Run& run) {
+/// Checks every claim of the closing sentence and of each side's headline, and that they leave out no figure of
+/// the strip or of Metrics. Returns the metrics of both sides.
+std::array<RunMetrics, 2> check_closing_sentence(Run& run) {
+  using namespace story_test;
   ComparisonOutcome outcome(run);
   outcome.advance();
   const ProgressReport left = check_progress(run.world()), right = check_progress(run.beside()->world());
   const std::string sentence = compare_outcomes(run, outcome, kNames, {&left, &right});
   CAPTURE(sentence);
+  Experiment experiment(run, {});
+  experiment.finish();
+  const std::array metrics = {experiment.series()[0].runs[0], experiment.series()[1].runs[0]};
+  const GlobalRecord records[] = {{run.simulation(), run.end_us()}, {run.beside()->simulation(), run.end_us()}};
+  const Observation seen[] = {run.observe({}), run.beside()->observe({})};
+  const std::array sides = {SideWitness{{run, records[0], seen[0]}, run.now_us(), metrics[0]},
+                            SideWitness{{*run.beside(), records[1], seen[1]}, run.now_us(), metrics[1]}};
+  for (const std::string& objection :
+       objections(sides, kNames, closing_claims(run, outcome, kNames, {&left, &right}), sentence))
+    FAIL_CHECK(objection);
   for (const size_t side : {0U, 1U}) {
-    const MeasuredInputs inputs(*alone(side_of(run, side)));
-    MeasuredRun measured(inputs, run.end_us());
-    while (measured.advance(UINT64_MAX)) continue;
-    const RunMetrics metrics = measured.metrics(kDefaultMetricsWindowUs);
+    const std::string headline = outcome_headline(outcome, side, run.now_us()).value_or("");
+    for (const std::string& objection :
+         objections(sides, kNames, outcome_claims(outcome, side, run.now_us()), headline, 1U << side))
+      FAIL_CHECK(objection);
+    check_spans(side_of(run, side), outcome.availability(side).spans_until(run.now_us()));
     const size_t begin = sentence.starts_with("Both") ? 0 : sentence.find(kNames[side]);
     const std::string clause = sentence.substr(begin, sentence.find(';', begin) - begin);
     const auto says = [&](const std::string& words) { return clause.find(words) != std::string::npos; };
-    CHECK(says(kStillDown) == (metrics.outcome == RunOutcome::stuck));
-    const AvailabilityRecord& record = outcome.availability(side);
-    check_spans(side_of(run, side), record.spans_until(run.now_us()));
-    const std::string headline = outcome_headline(outcome, side, run.now_us()).value_or("");
-    CHECK((headline == "Still down.") == (metrics.outcome == RunOutcome::stuck));
-    if (metrics.outcome == RunOutcome::stuck) continue;
-    TimeUs longest_us = -1;
-    for (const DecidingSpan& span : record.spans_until(run.now_us()))
-      if (span.is_gap()) longest_us = std::max(longest_us, std::min(span.to_us, run.now_us()) - span.from_us);
-    CHECK(says("cannot decide") == (longest_us >= 0));
-    if (longest_us >= 0) {
-      const std::string longest = format_metric(MetricDefinition::Unit::duration, longest_us);
-      CHECK((says("decide for " + longest) || says("decide for up to " + longest)));
-      if (metrics.outcome == RunOutcome::recovers) CHECK(headline.ends_with(longest + "."));
-    }
-    CHECK((says("downtime for clients") || says("a request waits")) == (metrics.downtime_us > 0));
-    if (metrics.downtime_us > 0)
-      CHECK(says(format_metric(MetricDefinition::Unit::duration, metrics.downtime_us)));
-    CHECK(says("keeps its leader") ==
-          (metrics.leader_changes == 0 && metrics.outcome == RunOutcome::recovers));
+    const bool is_stuck = metrics[side].outcome == RunOutcome::stuck;
+    CHECK(says(kStillDown) == is_stuck);
+    CHECK((headline == "Still down.") == is_stuck);
+    if (is_stuck) continue;
+    CHECK((says("downtime for clients") || says("a request waits")) == (metrics[side].downtime_us > 0));
+    if (metrics[side].outcome == RunOutcome::recovers && !sides[side].is_in_gap())
+      CHECK(headline.starts_with("Recovered") == says("cannot decide"));
+  }
+  return metrics;
+}
+
+/// The table of all protocols adds clients to the experiment. A comparison of that one must agree with it.
+void check_table(const Run& run, uint64_t seed) {
+  const Protocol<Command>* protocols[] = {&run.world().protocol(), &run.beside()->world().protocol()};
+  const Scenario scenario = required(plan_sweep(run.simulation(), protocols[1]->info().id)).scenario;
+  const std::unique_ptr<Run> opened = required(Run::create(
+      scenario, {.protocol = protocols[0]->info().id, .seed = seed, .switches_off = {}, .right = RightSide{protocols[1]->info().id}}));
+  opened->run_to_end();
+  const std::array<RunMetrics, 2> metrics = check_closing_sentence(*opened);
+  for (const size_t side : {0U, 1U}) {
+    const SeedResult row = play_seed(*protocols[side], scenario, seed);
+    CHECK(row.outcome == metrics[side].outcome);
+    CHECK(row.downtime_us == metrics[side].downtime_us);
+    CHECK(row.leader_changes == metrics[side].leader_changes);
   }
 }
 
@@ -162,9 +184,12 @@ void check_prediction(Run& run, const ComparisonStory& story) {
 
 TEST_CASE(
     "comparison story: Next visits each side's own steps in order of time, and ends as the metrics do") {
-  for (uint64_t seed = 1; seed <= effort(1000, 60, 20); ++seed) {
-    CAPTURE(seed);
+  const auto [first, last] = story_test::seed_range(effort(1000, 60, 12));
+  for (uint64_t seed = first; seed <= last; ++seed) {
     const std::unique_ptr<Run> run = random_run(seed, true);
+    std::string done;
+    for (const JournalEntry& entry : run->journal()) done += concat(" ", format_action(entry.action), ";");
+    INFO("seed ", seed, ", ", run->options().protocol, " and ", run->beside()->options().protocol, ":", done);
     ComparisonStory story(*run, 0);
     story.advance();
     while (story.stops({}).back().moment.time_us > run->end_us()) REQUIRE(run->extend());
@@ -192,6 +217,7 @@ TEST_CASE(
     }
     check_closing_sentence(*run);
     check_prediction(*run, story);
+    check_table(*run, seed);
   }
 }
 

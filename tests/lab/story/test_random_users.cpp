@@ -11,6 +11,7 @@
 #include "analysis/story/suggestions.h"
 #include "base/rng.h"
 #include "tests/effort.h"
+#include "tests/lab/story/claim_judge.h"
 #include "tests/lab/story/random_user.h"
 #include "tests/lab/story/step_truth.h"
 #include "tests/lab/story/story_reader.h"
@@ -143,16 +144,29 @@ void check_nothing_is_left_out(StoryReader& reader, const std::string& rest_reas
   CHECK(rest.rest() != Rest::run_ends);
 }
 
-/// A campaign that is said to fail does not win before the next action.
-void check_failures_are_final(const Story& story) {
-  std::set<Epoch> failed;
-  for (const StoryStep& step : story.steps()) {
-    for (const Milestone& one : step.milestones) {
-      if (one.stage == Stage::action) failed.clear();
-      if (one.stage == Stage::campaign_failed && !one.as<DefeatDetail>().is_poll) failed.insert(one.epoch);
-      if (one.stage == Stage::leader_established) CHECK_FALSE(failed.contains(one.epoch));
-    }
-  }
+/// Checks every claim of the step at the run's current event, in every view that words it differently. Returns
+/// the step as the story as a whole tells it.
+ToldStep check_claims(const Story& story, const StoryStep& step, Witness witness, bool finds_repair) {
+  StepSetting setting{witness.seen};
+  std::optional<ProgressReport> report;
+  if (tell_step(story, step, setting).wants_progress) setting.progress = &report.emplace(check_progress(witness.world));
+  std::optional<Repair> repair;
+  if (finds_repair && tell_step(story, step, setting).wants_repair)
+    witness.repair = setting.repair = &repair.emplace(find_repair(witness.world));
+  const Phrases phrases = phrases_of(story.run());
+  std::set<std::string> checked;
+  const auto check = [&](std::optional<Subject> view) {
+    setting.view = view;
+    const ToldStep told = tell_step(story, step, setting);
+    if (!checked.insert(told.headline + told.reason).second) return told;
+    const StepClaims said = claims_of_step(story, step, setting);
+    for (const auto& [claims, text] : {std::pair(&said.headline, told.headline), {&said.reason, told.reason}, {&said.remark, told.remark}})
+      for (const std::string& objection : objections(witness, phrases, *claims, text))
+        FAIL_CHECK(objection, "\n  event ", witness.event, ": ", told.headline, " ", told.reason);
+    return told;
+  };
+  for (const SubjectInfo& view : story.catalogue().subjects) check(view.subject);
+  return check(std::nullopt);
 }
 
 void play_random_user(uint64_t seed, std::set<Stage>& stages) {
@@ -193,16 +207,16 @@ void play_random_user(uint64_t seed, std::set<Stage>& stages) {
   fresh.advance();
   REQUIRE(fresh.steps().size() == reader.story().steps().size());
   ToldStep told;
+  const GlobalRecord record(run.simulation(), fresh.account().finder().now().time_us);
   for (size_t i = 0; i < fresh.steps().size(); ++i) {
     const StoryStep& step = reader.story().steps()[i];
     CHECK(step.event == fresh.steps()[i].event);
     run.seek(step.event);
     const Observation seen = run.observe(StoryReader::kWindow);
-    told = tell_step(fresh, step, {seen});
+    told = check_claims(fresh, step, {run, record, seen}, seed % 7 == 0);
     check_step(run, fresh, step, told, seen);
     for (const Milestone& milestone : step.milestones) stages.insert(milestone.stage);
   }
-  check_failures_are_final(fresh);
   const SimulatedFacts facts(run.world());
   for (const Suggestion& suggestion :
        suggest_actions(phrases_of(fresh.run()), facts, ClusterStanding(facts), "w=9")) {
@@ -214,7 +228,9 @@ void play_random_user(uint64_t seed, std::set<Stage>& stages) {
 
 TEST_CASE("story: random users reach rest, miss nothing, and read only what is true") {
   std::set<Stage> stages;
-  for (uint64_t seed = 1; seed <= effort(5000, 300, 150); ++seed) play_random_user(seed, stages);
+  const auto [first, last] = seed_range(effort(10'000, 300, 100));
+  for (uint64_t seed = first; seed <= last; ++seed) play_random_user(seed, stages);
+  if (std::getenv("PAXOSCOPE_SEEDS") != nullptr) return;
   // The deep run meets every stage but a script's remark and a violation. A sample misses a few rare ones.
   // The stages without a leader have a test of their own.
   for (Stage stage = Stage::ballot_started; stage <= Stage::operation_ended;
