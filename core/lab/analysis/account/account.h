@@ -34,7 +34,7 @@ class Account {
   /// Returns the campaigns and their ends, the ways of the entries and requests that a story can follow, the
   /// repairs, and the changes of members.
   [[nodiscard]] const Milestones& milestones() const { return milestones_; }
-  [[nodiscard]] std::span<const Takeover> takeovers() const { return finder_.takeovers(); }
+  [[nodiscard]] std::span<const LeaderTenure> takeovers() const { return finder_.takeovers(); }
   /// Covers every entry, also a background client's. A recording's covers those that it saw undecided.
   [[nodiscard]] const LogChanges& log_changes() const { return log_changes_; }
   [[nodiscard]] const AvailabilityRecord& availability() const { return finder_.availability(); }

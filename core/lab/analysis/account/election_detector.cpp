@@ -87,7 +87,7 @@ void ElectionDetector::note_leadership(const ClusterFacts& facts, const ServerFa
   }
   if (!epoch) return;
   const bool resumes = !supersedes(epoch, leader_) &&
-                       std::any_of(takeovers_.begin(), takeovers_.end(), [&](const Takeover& earlier) {
+                       std::any_of(takeovers_.begin(), takeovers_.end(), [&](const LeaderTenure& earlier) {
                          return earlier.leader == id && earlier.epoch == epoch;
                        });
   leading_.push_back(takeovers_.size());

@@ -25,7 +25,7 @@ class ElectionDetector {
   [[nodiscard]] const Epoch& leader() const { return leader_; }
   /// Returns the number of the election that is open or comes next.
   [[nodiscard]] uint32_t election() const { return election_; }
-  [[nodiscard]] std::span<const Takeover> takeovers() const { return takeovers_; }
+  [[nodiscard]] std::span<const LeaderTenure> takeovers() const { return takeovers_; }
 
  private:
   struct Candidacy {
@@ -55,7 +55,7 @@ class ElectionDetector {
   [[nodiscard]] ServerSet standing(const ClusterChange& change, bool in_polls) const;
   void add(Milestone milestone, Milestones& found) const;
 
-  std::vector<Takeover> takeovers_;
+  std::vector<LeaderTenure> takeovers_;
   std::vector<size_t> leading_;  ///< The positions of those that have not ended.
   std::vector<Vote> votes_;
   Epoch leader_;

@@ -29,7 +29,7 @@ class MilestoneFinder {
   /// false at the end of the run.
   bool advance(Milestones& found, LogChanges& logs);
 
-  [[nodiscard]] std::span<const Takeover> takeovers() const { return elections_.takeovers(); }
+  [[nodiscard]] std::span<const LeaderTenure> takeovers() const { return elections_.takeovers(); }
   [[nodiscard]] const AvailabilityRecord& availability() const { return availability_; }
 
   [[nodiscard]] const RunReplay& replay() const { return *replay_; }

@@ -15,7 +15,7 @@ struct RunMoment {
 };
 
 /// A server begins to lead. That is Stage::leader_established only if no other has had as high an epoch.
-struct Takeover {
+struct LeaderTenure {
   ServerId leader = 0;
   Epoch epoch = {};
   RunMoment began = {};

@@ -9,7 +9,7 @@ namespace {
 /// Returns the event at which the membership changed under `previous`, if that ended its leadership; or else
 /// 0.
 uint64_t reconfiguration_event(const Timeline& timeline, const LeaderChange& change,
-                               const Takeover& previous) {
+                               const LeaderTenure& previous) {
   const auto removes_leader = [&](const LaneChange& lane) {
     return lane.server == previous.leader && lane.kind == LaneKind::membership &&
            lane.membership == Membership::retired && lane.from_us >= previous.began.time_us &&
@@ -41,7 +41,7 @@ LogIndex last_shared_index(const ClusterFacts& before, ServerId one, const Clust
 }
 
 /// A recording shows only that the previous leader stopped, or that its messages were lost.
-void find_recorded_cause(const Timeline& timeline, LeaderChange& change, const Takeover& previous) {
+void find_recorded_cause(const Timeline& timeline, LeaderChange& change, const LeaderTenure& previous) {
   change.cause = LeaderChange::Cause::leader_stopped;
   change.cause_event = 0;
   for (const DownSpan& down : timeline.downs)
@@ -82,13 +82,13 @@ void LeaderHistory::forget() {
 }
 
 const std::vector<LeaderChange>& LeaderHistory::changes() {
-  const std::span<const Takeover> takeovers = account().takeovers();
+  const std::span<const LeaderTenure> takeovers = account().takeovers();
   // A live recording learns only after a while that messages were lost.
   for (size_t i = 1; !faults_ && i < changes_.size(); ++i)
     if (changes_[i].cause == LeaderChange::Cause::unknown)
       find_recorded_cause(run_.timeline(), changes_[i], takeovers[predecessors_[i]]);
   for (; taken_ < takeovers.size(); ++taken_) {
-    const Takeover &takeover = takeovers[taken_], &previous = takeovers[latest_];
+    const LeaderTenure &takeover = takeovers[taken_], &previous = takeovers[latest_];
     if (takeover.resumes) {
       if (takeover.epoch == previous.epoch) latest_ = taken_;
       continue;
@@ -113,7 +113,7 @@ const std::vector<LeaderChange>& LeaderHistory::changes() {
   return changes_;
 }
 
-void LeaderHistory::find_cause(LeaderChange& change, const Takeover& previous) {
+void LeaderHistory::find_cause(LeaderChange& change, const LeaderTenure& previous) {
   using Cause = LeaderChange::Cause;
   const Timeline& timeline = run_.timeline();
   const auto blame = [&](Cause cause, uint64_t event) {
@@ -178,7 +178,7 @@ bool LeaderHistory::blame_removal(LeaderChange& change, ServerId server, uint64_
   return true;
 }
 
-bool LeaderHistory::blame_failed_election(LeaderChange& change, const Takeover& previous) {
+bool LeaderHistory::blame_failed_election(LeaderChange& change, const LeaderTenure& previous) {
   const Timeline& timeline = run_.timeline();
   const Milestones& all = account_->milestones();
   auto campaign = std::find_if(all.begin(), all.end(),

@@ -65,11 +65,11 @@ class LeaderHistory {
   /// Requires a simulation.
   FaultHistory& faults() { return *faults_; }  // NOLINT(bugprone-unchecked-optional-access)
   void forget();
-  void find_cause(LeaderChange& change, const Takeover& previous);
+  void find_cause(LeaderChange& change, const LeaderTenure& previous);
   /// Returns whether `server` was no longer a member at `event`, and then blames the reconfiguration.
   bool blame_removal(LeaderChange& change, ServerId server, uint64_t event);
   /// Returns whether an election that nobody won lies between the two leaders, and a fault explains it.
-  bool blame_failed_election(LeaderChange& change, const Takeover& previous);
+  bool blame_failed_election(LeaderChange& change, const LeaderTenure& previous);
 
   ObservedRun run_;
   std::optional<Account> account_;
