@@ -240,7 +240,7 @@ test('bad input throws an Error with the sentence of the loader', () => {
 test("a scenario's bytes must be UTF-8, with or without a byte order mark", () => {
   const toml = 'duration = "1s"\ntitle = "Zoë"\nprotocols = ["raft"]\n';
   const run = Simulation.fromScenario(Buffer.from(`\uFEFF${toml}`));
-  assert.equal(run.position().source, toml);
+  assert.equal(run.toml(), toml);
   run.delete();
   assert.throws(() => Simulation.fromScenario(Buffer.from(toml, 'latin1'), {name: 'x.toml'}), /x\.toml:2:12: the text is not UTF-8/);
 });
