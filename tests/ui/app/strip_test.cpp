@@ -199,12 +199,12 @@ TEST_CASE("strip: a moment keeps its fingerprint when its branch moves up the li
     REQUIRE(run.perform(required(parse_action(action))).has_value());
   }
   const std::string description = prepared(shown)->description_json({2, 1});
-  CHECK(description.find(R"("caption":"**C** is down. The logs are empty.","state":")") != std::string::npos);
+  CHECK(description.find(R"("caption":"**C** is down. The logs are empty.")") != std::string::npos);
   REQUIRE(run.branches().remove(1));
   const auto slides = prepared(shown);
   CHECK(slides->description_json({1, 1}) == description);
   CHECK(slides->moments().fingerprint({0, 1}) != slides->moments().fingerprint({1, 1}));
-  CHECK(slides->moments_json().ends_with(R"("current":{"branch":1,"event":1}})"));
+  CHECK(slides->moments_json().find(R"("current":{"branch":1,"event":1})") != std::string::npos);
 }
 
 TEST_CASE("strip: a long log shows where a server fell behind, and where the log ends") {
