@@ -536,8 +536,8 @@ inline bool stays_calm(const Witness& w, bool logs) {
     const Facts& now = w.facts(id);
     return w.record.ever(
         id, w.event, UINT64_MAX,
-        PAXO_STATE(s.facts.promised != now.promised || s.facts.leads != now.leads ||
-                   s.facts.runs != now.runs ||
+        PAXO_STATE(((logs || w.seen.has_log) && s.facts.promised != now.promised) ||
+                   s.facts.leads != now.leads || s.facts.runs != now.runs ||
                    (logs && (s.facts.length != now.length || s.facts.decided != now.decided))));
   }) == 0;
 }
@@ -573,7 +573,9 @@ inline bool answers_a_write(World world, int rounds) {
     while (world.next_event_us() >= 0 && world.next_event_us() <= until_us) world.step();
     for (uint64_t at = known + 1; at <= world.history().length(); ++at)
       if (const HistoryEvent& one = world.history().at(at);
-          one.kind == HistoryEventKind::ok && one.command.label() == "probe=1")
+          one.command.label() == "probe=1" &&
+          (one.kind == HistoryEventKind::ok ||
+           (one.ends() && world.traits().decides_one_value && world.host(one.server)->facts.decided > 0)))
         return true;
   }
   return false;
@@ -595,8 +597,13 @@ inline void add_rest_checks(KindChecks& checks) {
       {&kGapLasted, has_recovered},
       {&kGapsLasted, has_recovered},
       {&kRepair, is_repair},
-      {&kLimitReached, PAXO_CHECK_THAT(w.event >= kMaxRunEvents)},
-      {&kRepeats, PAXO_CHECK_THAT(w.where(PAXO_SERVER(w.campaigns(id, w.event))) != 0)},
+      {&kLimitReached, PAXO_CHECK_THAT(w.event >= kMaxRunEvents || w.event == w.record.last_world().event())},
+      {&kRepeats,
+       PAXO_CHECK_THAT(
+           w.where(PAXO_SERVER(w.campaigns(id, w.event) ||
+                               (w.seen.decides_one_value &&
+                                w.record.ever(id, w.event, UINT64_MAX,
+                                              PAXO_STATE(s.aims.stands > w.now(id).aims.stands))))) != 0)},
       {&kNothingNewForLong, PAXO_CHECK_THAT(w.where(PAXO_SERVER(w.takeovers(id, w.event) > 0)) == 0)},
       {&kNothingNew, PAXO_CHECK_THAT(stays_calm(w, false))},
       {&kNothingMore, PAXO_CHECK_THAT(stays_calm(w, true))},

@@ -98,6 +98,32 @@ TEST_CASE("subjects: every protocol and size of cluster has a card for each of i
   }
 }
 
+TEST_CASE("subjects: Paxos and the register have their own start, demonstrations and table") {
+  for (const auto& [protocol, storyline] :
+       {std::pair("paxos", Storyline::one_value), {"register", Storyline::registers}}) {
+    for (const ImVec2 size : {ImVec2{1280, 720}, ImVec2{390, 844}}) {
+      INFO(std::string(protocol), " at ", size.x);
+      Lab lab(static_cast<int>(size.x), static_cast<int>(size.y));
+      lab.change(cmd::SetProtocol{protocol});
+      lab.check_layout();
+      CHECK(find_demonstration(lab.app.run()->scenario()) == &demonstrations(storyline).front());
+      CHECK(lab.find("Replicate a write") == nullptr);
+      for (const Demonstration& demonstration : demonstrations(storyline).subspan(1)) {
+        lab.press(demonstration.title);
+        const std::vector<std::string> headlines = lab.click_through();
+        CHECK(headlines.size() >= 3);
+        CHECK(headlines.size() <= 11);
+        CHECK(lab.value("Row B").starts_with(storyline == Storyline::one_value ? "Promised: "
+                                                                               : "Timestamp: 2·A"));
+        CHECK(lab.app.lab_screen().make_story_lesson());
+        lab.change(cmd::Undo{});
+      }
+      lab.change(cmd::SetProtocol{"raft"});
+      CHECK(lab.find("Replicate a write") != nullptr);
+    }
+  }
+}
+
 TEST_CASE("subjects: Futures shows an entry outside the log, in it, pushed out and cancelled") {
   Lab lab;
   lab.press("Lecture mode");

@@ -94,7 +94,7 @@ void BallotRecord::note_request(const Change& change, Attempt& attempt, bool is_
     return;
   }
   std::vector<AcceptedProposal>& reports = attempt.detail.reports;
-  if (attempt.detail.is_phase_two || after.promised != attempt.ballot ||
+  if (is_accept || attempt.detail.is_phase_two || after.promised != attempt.ballot ||
       contains(acceptors_in(reports), change.id))
     return;
   reports.push_back({change.id, before.accepted, before.value});
@@ -180,6 +180,10 @@ void BallotRecord::note_answers(const Change& change) {
   const bool learns = change.after.learned && !change.before.learned;
   for (const HistoryEvent& event : change.step.requests) {
     if (!event.ends() || event.server != change.id || (event.command.client != 0 && !learns)) continue;
+    // The action's own step says that a server which is no proposer has refused a request.
+    if (!contains(change.after.roles.proposers, change.id) ||
+        (event.kind == HistoryEventKind::failed && !change.after.learned))
+      continue;
     BallotDetail detail = outcome_at(change);
     detail.answer = event;
     change.found.push_back({Stage::proposal_ended, change.id, 0, 0, {}, std::move(detail)});

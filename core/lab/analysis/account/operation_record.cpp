@@ -99,8 +99,8 @@ void OperationRecord::note_rounds(const ClusterFacts& facts, const FactsStep& st
     // A write-back of what a quorum holds already changes nothing that is worth a step.
     round.is_stored =
         detail.is_write_back &&
-        (!milestone.epoch || count_of(holders_of_stamp(*facts.world(), register_key(request->command),
-                                                       milestone.epoch)) >= detail.needed);
+        (!milestone.epoch || count_of(holders_of_round(*facts.world(), register_key(request->command),
+                                                       round.view)) >= detail.needed);
   }
 }
 
@@ -112,14 +112,17 @@ void OperationRecord::note_answer(const World& world, const FactsStep& step, con
   const bool reads = is_read(event.command);
   StampedValue value{request->stamp,
                      reads ? event.text : ShortText(parse_operation(event.command.label()).value)};
-  OperationDetail detail{.command = event.command, .answer = event};
+  OperationDetail detail{.command = event.command, .is_write_back = request->is_repeated, .answer = event};
   ServerSet acknowledged = 0;
   for (const World::ReadAt& read : world.reads()) {
     if (event.kind != HistoryEventKind::ok || request_of_attempt(read.command.identity()) != request->id)
       continue;
     if (!request->is_repeated) value.stamp = stamp_epoch(read.stamp);
+    // With a write quorum of one, phase 2 ends in the event that begins it.
     if (!reads && event.command.attempt == 0)
-      acknowledged = request->replied | server_bit(step.delivered ? step.delivered->from : event.server);
+      acknowledged = !request->stamp ? server_bit(event.server)
+                                     : request->replied |
+                                           server_bit(step.delivered ? step.delivered->from : event.server);
     detail.is_local = reads && world.traits().reads_locally;
     if (reads && is_newer_stamp(request->completed.stamp, value.stamp)) detail.newer = request->completed;
     if (is_newer_stamp(value.stamp, completed_[key].stamp)) completed_[key] = value;
@@ -127,7 +130,8 @@ void OperationRecord::note_answer(const World& world, const FactsStep& step, con
   detail.value = value.value;
   const bool is_retry = event.kind == HistoryEventKind::asked;
   const bool is_stale = detail.newer.stamp && std::exchange(awaits_stale_, false);
-  if ((request->telling != Telling::none || is_stale) &&
+  // The action's own step says that a server has refused a request.
+  if (event.kind != HistoryEventKind::failed && (request->telling != Telling::none || is_stale) &&
       (!is_retry || (step.is_client_timeout && !std::exchange(request->has_retried, true))))
     found.push_back(
         {event.kind == HistoryEventKind::ok ? Stage::operation_ended : Stage::operation_unanswered,
@@ -141,7 +145,7 @@ void OperationRecord::note_progress(const RunReplay& replay, Round& round, Miles
   Request* request = find(view.attempt_id);
   if (request == nullptr || view.phase == RoundPhase::waiting) return;
   if (request->telling == Telling::whole && !request->has_retried && is_storing(view) && !round.is_stored) {
-    const ServerSet holders = holders_of_stamp(world, register_key(request->command), view.stamp, true);
+    const ServerSet holders = holders_of_round(world, register_key(request->command), view, true);
     round.is_stored = count_of(holders) >= view.needed;
     // After the first write, this moment is news only if a write-back brings it about.
     if (round.is_stored && (view.phase == RoundPhase::write_back || !std::exchange(has_told_quorum_, true))) {

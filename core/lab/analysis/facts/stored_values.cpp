@@ -19,13 +19,14 @@ BallotFacts ballot_facts_of(const World& world, ServerId id) {
   return facts;
 }
 
-ServerSet holders_of_stamp(const World& world, std::string_view key, const Epoch& stamp, bool on_disk) {
+ServerSet holders_of_round(const World& world, std::string_view key, const RoundView& round, bool on_disk) {
   ServerSet holders = 0;
   std::vector<HeldValue> values;
   for (const World::Host& host : world.hosts()) {
     (on_disk ? world.disk_of(host) : host.storage()).registers(values);
     for (const HeldValue& held : values)
-      if (!is_twin(host.id) && held.key.view() == key && stamp_epoch(held.stamp) == stamp)
+      if (!is_twin(host.id) && held.key.view() == key && stamp_epoch(held.stamp) == round.stamp &&
+          held.value.view() == round.value)
         holders |= server_bit(host.id);
   }
   return holders;

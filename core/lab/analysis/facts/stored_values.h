@@ -10,9 +10,9 @@ namespace paxoscope {
 
 /// The protocol's storyline must be Storyline::one_value, and the server must exist.
 BallotFacts ballot_facts_of(const World& world, ServerId id);
-/// Returns the servers, running or not, that hold the value of `key` with this timestamp. With `on_disk`, a
+/// Returns the servers, running or not, that hold for `key` what the round stores. With `on_disk`, a
 /// crash must leave it there.
-ServerSet holders_of_stamp(const World& world, std::string_view key, const Epoch& stamp,
+ServerSet holders_of_round(const World& world, std::string_view key, const RoundView& round,
                            bool on_disk = false);
 /// Returns whether nothing that is under way can bring server `id` a reply: no message from it or to it will
 /// arrive, and no disk write will complete.

@@ -44,7 +44,9 @@ class BallotWriter {
         rule("An acceptor reports that in its Promise, and refuses every lower ballot from then on.");
         break;
       case Stage::ballot_refused:
-        headline(detail_.is_phase_two ? kRefusesValue : kRefusesPromise);
+        // A proposer without backoff may leave a ballot in the event that begins its phase 2, so its value is
+        // unknown.
+        headline(!detail_.is_phase_two ? kRefusesPromise : detail_.value ? kRefusesValue : kRefusesPhaseTwo);
         reason(kPromisedHigher, {.other = milestone_.other, .epoch = detail_.rival});
         if (milestone_.other != milestone_.server)
           said_.reason.add(Join::and_clause, detail_.has_reply ? kTellsProposer : kSendsNoReply, values_);

@@ -14,6 +14,7 @@ inline constexpr ClaimKind kCountsNobody{"it has counted no reply, and needs {n}
 inline constexpr ClaimKind kOutOfReach{"{set} cannot reach a quorum of {n}"};
 inline constexpr ClaimKind kAllReachQuorum{"every running {leader} still reaches a quorum"};
 inline constexpr ClaimKind kNobodyServes{"no {leader} is running"};
+inline constexpr ClaimKind kRequestIsStuck{"still stuck"};
 inline constexpr ClaimKind kWaitsAt{"{e} waits at {s}"};
 inline constexpr ClaimKind kGetsNoAnswer{"{s}'s client gets no answer to {e}"};
 inline constexpr ClaimKind kReturns{"{s} answers {e} with {text}"};
@@ -33,6 +34,7 @@ inline constexpr ClaimKind kHadAcceptedNothing{"{it had not|none of them had} ac
 inline constexpr ClaimKind kHadAccepted{"{o} had accepted {e} in ballot {b}"};
 inline constexpr ClaimKind kRefusesPromise{"{o} refuses to promise ballot {b}"};
 inline constexpr ClaimKind kRefusesValue{"{o} refuses to accept {e} in ballot {b}"};
+inline constexpr ClaimKind kRefusesPhaseTwo{"{o} refuses to accept the value of ballot {b}"};
 inline constexpr ClaimKind kPromisedHigher{"it has promised ballot {b}, which is higher"};  ///< It is {o}.
 inline constexpr ClaimKind kTellsProposer{"tells {s} so"};
 inline constexpr ClaimKind kSendsNoReply{"sends no reply"};
@@ -79,6 +81,8 @@ inline constexpr ClaimKind kHaveStored{"{set} {has|have} stored {text} with time
 inline constexpr ClaimKind kQuorumUnnoticed{"that is a quorum, but {s} does not know it yet"};
 inline constexpr ClaimKind kAcknowledges{"{s} acknowledges the write {e}"};
 inline constexpr ClaimKind kHasAcknowledgements{"it has {an acknowledgement|acknowledgements} from {set}"};
+inline constexpr ClaimKind kFindsEarlierAttempt{
+    "a retry has found that an earlier attempt was stored, and has not written it again"};
 inline constexpr ClaimKind kHold{"{set} {holds|hold} {text}, with timestamp {b}"};
 inline constexpr ClaimKind kOnlyHold{"only {set} {holds|hold} {text}, and a quorum is {n}"};
 inline constexpr ClaimKind kHoldNewer{"{set} already {holds|hold} a newer value, which wins"};

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "analysis/availability/progress_text.h"
 #include "analysis/facts/simulated_facts.h"
 #include "analysis/facts/stored_values.h"
 #include "analysis/story/leaderless_claims.h"
@@ -59,7 +60,8 @@ Sentences describe_reach(const StepMoment& moment, bool reassures) {
   return reassures && sizes.read != 0 ? Sentences().say(claims::kAllReachQuorum) : Sentences();
 }
 
-Sentences describe_leaderless_rest(const StepMoment& moment, const Milestone& rest) {
+StepClaims claims_of_leaderless_rest(const StepMoment& moment, const Milestone& rest,
+                                     const StepSetting& setting) {
   constexpr size_t kMaxWaiting = 3;
   const World& world = *moment.facts.world();
   Sentences said = moment.story.catalogue().storyline == Storyline::one_value
@@ -80,7 +82,17 @@ Sentences describe_leaderless_rest(const StepMoment& moment, const Milestone& re
   }
   said.add(why_unreached(world, 0, stopped));
   if (full != 0) said.say(claims::kDiskFull, {.servers = full});
-  return said.add(describe_reach(moment, false));
+  said.add(describe_reach(moment, false));
+  if (!world.clients().empty())
+    said.quote(claims::kModelRule, "The story tells only a few of the background clients' requests.");
+  StepClaims step{rest_headline(world, rest), std::move(said), {}, Subject::logs};
+  if (waiting == 0 || rest.rest() == Rest::run_ends) return step;
+  step.headline = Sentences().say(claims::kRequestIsStuck).add(step.headline);
+  if (moment.story.has_violation()) return step;
+  step.wants_repair = setting.repair == nullptr;
+  if (setting.repair != nullptr && !setting.repair->actions.empty())
+    step.reason.say(claims::kRepair).naming(repair_commands(*setting.repair, moment.phrases.names));
+  return step;
 }
 
 }  // namespace paxoscope

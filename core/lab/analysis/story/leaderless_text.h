@@ -2,6 +2,7 @@
 #pragma once
 
 #include "analysis/story/step_reasons.h"
+#include "analysis/story/step_text.h"
 
 namespace paxoscope {
 
@@ -32,7 +33,8 @@ Sentences missing_replies(const World& world, const Milestone& stuck, uint32_t n
 Sentences answer_to_read(const HistoryEvent& answer);
 /// Says which running servers cannot complete a request. With `reassures`, it also says if all can.
 Sentences describe_reach(const StepMoment& moment, bool reassures);
-/// Returns the reason of the last step: the result, what still waits, and who is out of reach.
-Sentences describe_leaderless_rest(const StepMoment& moment, const Milestone& rest);
+/// Words the last step: the result, what still waits, who is out of reach, and the repair.
+StepClaims claims_of_leaderless_rest(const StepMoment& moment, const Milestone& rest,
+                                     const StepSetting& setting);
 
 }  // namespace paxoscope

@@ -127,9 +127,11 @@ class OperationWriter {
     else
       said_.headline = answer_to_read(answer);
     if (!reads) {
+      if (is_done && detail_.is_write_back) say(said_.reason, kFindsEarlierAttempt);
       if (milestone_.servers != 0) say(said_.reason, kHasAcknowledgements);
       add_copies(!is_done);
-      rule(!is_done && milestone_.epoch, "A write without an answer may still take effect, or never.");
+      rule(is_safe_ && !is_done && milestone_.epoch,
+           "A write without an answer may still take effect, or never.");
     } else if (is_done) {
       if (detail_.is_local) say(said_.reason, kReadsOwnCopy);
       if (const StampedValue& newer = detail_.newer; newer.stamp)

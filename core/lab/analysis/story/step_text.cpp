@@ -133,8 +133,7 @@ StepClaims claims_of_rest(const StepMoment& moment, const Milestone& rest, const
             Sentences().quote(claims::kReport, state_headline(setting.seen)),
             {},
             Subject::logs};
-  if (!moment.story.catalogue().has_leader())
-    return {rest_headline(*facts.world(), rest), describe_leaderless_rest(moment, rest), {}, Subject::logs};
+  if (!moment.story.catalogue().has_leader()) return claims_of_leaderless_rest(moment, rest, setting);
   ClusterStanding standing(facts);
   for (const StoryStep& step : moment.story.steps())
     for (const Milestone& milestone : step.milestones)
@@ -147,11 +146,11 @@ StepClaims claims_of_rest(const StepMoment& moment, const Milestone& rest, const
   if (!standing.waiting.empty())
     topic = {.stage = Stage::appended, .detail = EntryDetail{standing.waiting.front().name}};
   StepClaims said{rest_headline(*facts.world(), rest),
-          describe_rest(moment.phrases, facts, standing, rest,
-                        has_rule ? setting.progress->diagnosis.causes.front().rule->text : ""),
-          {},
-          subject_of(moment.story.catalogue(), topic),
-          wants_rule && setting.progress == nullptr};
+                  describe_rest(moment.phrases, facts, standing, rest,
+                                has_rule ? setting.progress->diagnosis.causes.front().rule->text : ""),
+                  {},
+                  subject_of(moment.story.catalogue(), topic),
+                  wants_rule && setting.progress == nullptr};
   add_result(said, moment.story, rest, setting, !wants_rule && standing.leader == 0);
   return said;
 }
@@ -231,7 +230,7 @@ ToldStep tell_step(const Story& story, const StoryStep& step, const StepSetting&
   const Phrases phrases = phrases_of(story.run());
   const StepClaims said = claims_of_step(story, step, setting);
   return {said.headline.text(phrases), said.reason.text(phrases), said.remark.text(phrases), said.subject,
-          said.wants_progress, said.wants_repair};
+          said.wants_progress,         said.wants_repair};
 }
 
 std::string step_label(const Story& story, const StoryStep& step, std::optional<Subject> view) {
