@@ -48,7 +48,7 @@ EntryName SimulatedFacts::entry(ServerId id, LogIndex index) const {
   EntryName name = name_of_command(*command);
   if (is_placeholder(*command)) {
     name.index = index;
-    name.term = world_.traits().leader_per_number ? host->storage().created_in(index).number : 0;
+    name.term = host->storage().created_in(index).number;
   }
   if (name.kind == EntryName::Kind::client_command) return name;
   const DiskFacts disk = host->storage().facts();
