@@ -38,20 +38,25 @@ PictureLine tally_line(ServerSet counted, uint32_t needed, uint32_t members, con
           {concat("A quorum is ", needed, "."), CellTone::faint}};
 }
 
-/// Returns "Accepted before the promise: B x=1 in 1·A, A nothing".
+/// Returns "Accepted before the promise: x=1 in 1·A at B and nothing at A".
 PictureLine reports_line(const Observation& seen, const std::vector<AcceptedProposal>& reports) {
   PictureLine line = {{"Accepted before the promise:", CellTone::faint}};
   ServerSet empty = 0;
+  const auto add = [&](std::initializer_list<PictureSpan> spans) {
+    if (line.size() > 1) line.push_back({"and", CellTone::faint});
+    line.insert(line.end(), spans);
+  };
   for (const AcceptedProposal& report : reports) {
     if (report.ballot)
-      line.insert(line.end(), {servers_span(seen, server_bit(report.acceptor)),
-                               value_span(report.value.label()),
-                               {"in"},
-                               epoch_span(seen, report.ballot)});
+      add({value_span(report.value.label()),
+           {"in"},
+           epoch_span(seen, report.ballot),
+           {"at"},
+           servers_span(seen, server_bit(report.acceptor))});
     else
       empty |= server_bit(report.acceptor);
   }
-  if (empty != 0) line.insert(line.end(), {servers_span(seen, empty), {"nothing"}});
+  if (empty != 0) add({{"nothing at"}, servers_span(seen, empty)});
   return line;
 }
 
