@@ -339,9 +339,12 @@ inline bool has_received_entries(const Witness& w, const StoryClaim& c) {
     const auto identity_at = [&](uint64_t event) {
       return w.record.at(c.server, event).log->identity(index);
     };
-    if (!w.record.any_message(PAXO_MESSAGE(m.from == c.other && m.to == c.server &&
-                                           m.arrived_event <= w.event &&
-                                           identity_at(m.arrived_event) != identity_at(m.arrived_event - 1))))
+    if (!w.record.any_message(PAXO_MESSAGE(
+            m.from == c.other && m.to == c.server && m.arrived_event <= w.event &&
+            (identity_at(m.arrived_event) != identity_at(m.arrived_event - 1) ||
+             // A recovering replica installs the log only with the last of the replies that it needs.
+             (w.record.at(c.server, m.arrived_event).facts.standing == Standing::joining &&
+              identity_at(w.event) != identity_at(m.arrived_event))))))
       return false;
   }
   return true;

@@ -47,7 +47,8 @@ inline bool is_borne_out(const Milestone& milestone, const Observation& seen, co
   };
   const auto lacks_entry = [&](const ServerView& one) { return !has_entry(one); };
   const auto has_decided = [&](const ServerView& one) {
-    return one.decided_index >= milestone.index() && has_entry(one);
+    return one.decided_index >= milestone.index() &&
+           (world.host(one.id)->storage().facts().gone >= milestone.index() || has_entry(one));
   };
   const auto are_all_holders = [&] {
     return std::all_of(seen.servers.begin(), seen.servers.end(), [&](const ServerView& one) {

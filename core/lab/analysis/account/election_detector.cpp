@@ -98,6 +98,7 @@ void ElectionDetector::observe(const ServerChange& change, Milestones& found) {
   const Facts &before = change.before.facts, &facts = change.after.facts;
   const ServerId id = change.after.id;
 
+  const LogIndex decided = std::exchange(ever_decided_, std::max(ever_decided_, facts.decided));
   observe_heartbeats(change, found);
   // A configuration that ends takes its leader with it, and may hand the next one a ballot without an
   // election.
@@ -126,8 +127,7 @@ void ElectionDetector::observe(const ServerChange& change, Milestones& found) {
     return observe_new_leader(change, found);
 
   leader_ = facts.leads;
-  for (const ServerFacts& other : change.cluster.servers)
-    decided_before_ = std::max(decided_before_, other.id == id ? before.decided : other.facts.decided);
+  decided_before_ = decided;
   // A server that leads when it is first seen has not taken over in this run.
   has_decided_ = !change.before.is_running;
   has_inherited_ = facts.length > decided_before_;

@@ -65,6 +65,7 @@ class ElectionDetector {
   std::vector<Candidacy> candidacies_;
   std::vector<Epoch> joined_;    ///< The latest epochs above `leader_` that some server has joined.
   LogIndex decided_before_ = 0;  ///< The highest index that was decided before `leader_` took over.
+  LogIndex ever_decided_ = 0;    ///< By any server, even if a restart has made it forget that.
   bool has_decided_ = false;
   bool has_inherited_ = false;  ///< Its log had entries after that index.
   ServerSet disconnected_ = 0;  ///< With ballot leader election: these have heard too few servers.
