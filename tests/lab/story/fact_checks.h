@@ -217,6 +217,9 @@ inline void add_election_checks(KindChecks& checks) {
       {&kLearnsOfEpoch,
        PAXO_CHECK_THAT(is_higher(c.epoch, w.before(c.server).facts.promised) &&
                        (w.facts(c.server).promised == c.epoch || w.now(c.server).aims.follows == c.epoch))},
+      {&kLedInEpoch, PAXO_CHECK_THAT(w.before(c.server).facts.leads == c.epoch)},
+      {&kHadJoinedHigher, PAXO_CHECK_THAT(w.before(c.server).facts.promised == c.epoch &&
+                                          is_higher(c.epoch, w.before(c.server).facts.leads))},
       {&kToldBy,
        PAXO_CHECK_THAT(contains(w.heard(c.server, PAXO_MESSAGE(m.arrived_event == w.event)), c.other))},
       {&kSameLogs, PAXO_CHECK_THAT(c.count == count_of(w.supporters(c.server, w.facts(c.server).leads)) &&

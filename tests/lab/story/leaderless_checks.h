@@ -7,6 +7,7 @@
 #include "analysis/story/leaderless_claims.h"
 #include "tests/lab/story/fact_checks.h"
 #include "view/fields.h"
+#include "view/named_text.h"
 
 namespace paxoscope::story_test {
 

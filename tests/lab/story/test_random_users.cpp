@@ -144,12 +144,13 @@ void check_nothing_is_left_out(StoryReader& reader, const std::string& rest_reas
   CHECK(rest.rest() != Rest::run_ends);
 }
 
-/// Checks every claim of the step at the run's current event, in every view that words it differently. Returns
-/// the step as the story as a whole tells it.
+/// Checks every claim of the step at the run's current event, in every view that words it differently.
+/// Returns the step as the story as a whole tells it.
 ToldStep check_claims(const Story& story, const StoryStep& step, Witness witness, bool finds_repair) {
   StepSetting setting{witness.seen};
   std::optional<ProgressReport> report;
-  if (tell_step(story, step, setting).wants_progress) setting.progress = &report.emplace(check_progress(witness.world));
+  if (tell_step(story, step, setting).wants_progress)
+    setting.progress = &report.emplace(check_progress(witness.world));
   std::optional<Repair> repair;
   if (finds_repair && tell_step(story, step, setting).wants_repair)
     witness.repair = setting.repair = &repair.emplace(find_repair(witness.world));
@@ -160,7 +161,8 @@ ToldStep check_claims(const Story& story, const StoryStep& step, Witness witness
     const ToldStep told = tell_step(story, step, setting);
     if (!checked.insert(told.headline + told.reason).second) return told;
     const StepClaims said = claims_of_step(story, step, setting);
-    for (const auto& [claims, text] : {std::pair(&said.headline, told.headline), {&said.reason, told.reason}, {&said.remark, told.remark}})
+    for (const auto& [claims, text] :
+         {std::pair(&said.headline, told.headline), {&said.reason, told.reason}, {&said.remark, told.remark}})
       for (const std::string& objection : objections(witness, phrases, *claims, text))
         FAIL_CHECK(objection, "\n  event ", witness.event, ": ", told.headline, " ", told.reason);
     return told;
@@ -207,7 +209,8 @@ void play_random_user(uint64_t seed, std::set<Stage>& stages) {
   fresh.advance();
   REQUIRE(fresh.steps().size() == reader.story().steps().size());
   ToldStep told;
-  const GlobalRecord record(run.simulation(), fresh.account().finder().now().time_us);
+  const GlobalRecord record(run.simulation(), std::max(fresh.account().finder().now().time_us,
+                                                       fresh.steps().back().time_us + 1'000'000));
   for (size_t i = 0; i < fresh.steps().size(); ++i) {
     const StoryStep& step = reader.story().steps()[i];
     CHECK(step.event == fresh.steps()[i].event);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "world/connectivity.h"
+#include "world/world.h"
 
 namespace paxoscope {
 namespace {
@@ -80,6 +81,9 @@ void RepairDetector::observe_messages(const ClusterChange& change, const ServerF
   if (const std::optional<MessageFacts>& message = change.step.delivered;
       message && message->to == server.id && !message->type.empty()) {
     if (message->has_snapshot) repair.offer = message;
+    if (std::max(std::exchange(repair.stored, server.disk.length),
+                 repair.settled + LogIndex{repair.rest.size()}) < server.disk.length)
+      repair.suppliers |= server_bit(message->from);
     // Only a leader sends entries in ordinary messages. Of several transfers, the leader's is the one that
     // counts.
     const bool is_from_leader = message->from == leader_.owner;
@@ -113,6 +117,10 @@ void RepairDetector::count_entries(const ClusterChange& change, const ServerFact
     const bool is_same = held == facts.identity(server.id, index) || (chosen && held == chosen->identity);
     if (held == 0 ? facts.may_lack_entries() : is_same) --detail.missed;
   }
+  // A replica without a disk installs the leader's log with the last reply that it needs, whoever sends that.
+  const bool recovers = facts.world() != nullptr && !facts.world()->traits().keeps_disks;
+  if (count_of(repair.suppliers) > 1 || (!recovers && (repair.suppliers & ~server_bit(detail.source)) != 0))
+    detail.source = 0;
   if (facts.may_lack_entries()) return;
   for (LogIndex index = server.disk.length; index > std::max(repair.settled, server.disk.gone); --index) {
     const LogIndex offset = index - repair.settled - 1;

@@ -25,6 +25,8 @@ class RepairDetector {
     LogIndex compacted = 0;                  ///< As DiskFacts::gone, after the server's latest event.
     std::optional<MessageFacts> offer = {};  ///< The latest snapshot that has reached it.
     bool has_transfer = false;               ///< `detail.source` has sent it a transfer.
+    LogIndex stored = 0;                     ///< The length of its log after its latest message.
+    ServerSet suppliers = 0;                 ///< Those whose messages have made its log longer.
   };
 
   void open(const ClusterChange& change, ServerId id, RepairDetail::Occasion occasion,

@@ -39,8 +39,8 @@ inline constexpr ClaimKind kFailedAssertion{"{set} {has|have} failed an assertio
 // --- Quorums, in the newest configuration that {s} knows
 
 inline constexpr ClaimKind kMajoritySize{"a majority is {n}"};
-inline constexpr ClaimKind kElectingSize{"a quorum is {n}"};
-inline constexpr ClaimKind kAcceptingSize{"a quorum is {n}"};
+inline constexpr ClaimKind kElectingSize{"a read quorum is {n}"};
+inline constexpr ClaimKind kAcceptingSize{"a write quorum is {n}"};
 inline constexpr ClaimKind kJointQuorum{"it takes a majority of {others} and one of {set}"};
 inline constexpr ClaimKind kNobodyRuns{"no server is running"};
 inline constexpr ClaimKind kMembersUnknown{"no server knows who the members are", belief};
@@ -106,6 +106,8 @@ inline constexpr ClaimKind kRecovering{"{set} {is|are} still recovering"};
 inline constexpr ClaimKind kCannotTakeOver{"{s} is down, and so cannot take over"};
 inline constexpr ClaimKind kWasInEpoch{"it was in {epoch} {b}"};
 inline constexpr ClaimKind kLearnsOfEpoch{"has now learned of {epoch} {b}, which is higher", belief};
+inline constexpr ClaimKind kLedInEpoch{"it led in {epoch} {b}"};
+inline constexpr ClaimKind kHadJoinedHigher{"had already {joined} {epoch} {b}, which is higher"};
 inline constexpr ClaimKind kToldBy{"from {o}"};
 inline constexpr ClaimKind kSameLogs{"the {n} logs that it has compared are the same"};
 inline constexpr ClaimKind kAdoptsSomeLog{"adopts a log"};
@@ -118,8 +120,7 @@ inline constexpr ClaimKind kLogIsLonger{"{s}'s is longer"};
 
 inline constexpr ClaimKind kFollowNow{"{set} {follows|follow} {o} now"};
 inline constexpr ClaimKind kHadMissed{"{s} had missed {n} {final} {#entry|entries}"};
-inline constexpr ClaimKind kInstalledSnapshot{
-    "{s} has installed a snapshot from {o}"};
+inline constexpr ClaimKind kInstalledSnapshot{"{s} has installed a snapshot from {o}"};
 inline constexpr ClaimKind kFollowsInEpoch{"{s} now follows {o} in {epoch} {b}"};
 inline constexpr ClaimKind kKnowsDecided{"knows what is {final} up to index {i}", belief};
 inline constexpr ClaimKind kLogWasComplete{"its log was already complete up to there"};
@@ -157,7 +158,7 @@ inline constexpr ClaimKind kWaitsOutsideLogs{"{e} waits at {s}, and is in no log
 inline constexpr ClaimKind kOldCopy{
     "{e} is {final} at index {n}, and an old copy remains on {set} at index {i}"};
 inline constexpr ClaimKind kDecisionForgotten{
-    "{e} was {final} earlier, and is on {set}, but a restart has made the servers forget that"};
+    "{e} was {final} earlier, and is on {set}, but a crash has made the servers forget that"};
 inline constexpr ClaimKind kWillLearnAgain{"{s} will learn it again with an entry of its own {epoch}"};
 inline constexpr ClaimKind kWillLearn{
     "{s} will learn that index {i} is {final} only with an entry of its own {epoch}"};

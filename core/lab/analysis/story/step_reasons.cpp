@@ -344,6 +344,11 @@ class ReasonWriter {
     const Epoch higher = std::max(server.facts.promised, server.aims.follows);
     // A Multi-Paxos leader can promise a higher ballot long before it steps down.
     const Epoch known = moment_.story.run().facts_at(milestone_.event - 1)->server(server.id).facts.promised;
+    if (supersedes(known, milestone_.epoch) && milestone_.as<StepDownDetail>().has_led) {
+      say(claims::kLedInEpoch)
+          .add(Join::but, claims::kHadJoinedHigher, {.server = server.id, .epoch = known});
+      return;
+    }
     if (!supersedes(higher, known)) return;
     say(claims::kWasInEpoch)
         .add(Join::and_clause, claims::kLearnsOfEpoch, {.server = server.id, .epoch = higher});

@@ -138,6 +138,17 @@ StepClaims claims_of_rest(const StepMoment& moment, const Milestone& rest, const
   for (const StoryStep& step : moment.story.steps())
     for (const Milestone& milestone : step.milestones)
       if (milestone.stage == Stage::decided) standing.note_decision(milestone.entry(), milestone.index());
+  // The steps leave out most decisions, such as those of a change of members.
+  const RunState& state = moment.story.run().simulation()->state();
+  for (WaitingEntry& entry : standing.waiting) {
+    if (entry.holders == 0 || entry.index > state.progress.decided_index() ||
+        entry.index > state.chosen.length())
+      continue;
+    if (state.chosen.at(entry.index).identity == facts.identity(first_of(entry.holders), entry.index))
+      entry.decided_at = entry.index;
+    else
+      entry.is_displaced = true;
+  }
   const bool wants_rule = needs_stall_rule(standing, rest);
   const bool has_rule =
       wants_rule && setting.progress != nullptr && !setting.progress->diagnosis.causes.empty();

@@ -56,7 +56,12 @@ SubjectPicture describe_whole_subject(const SubjectRequest& request) {
     return picture;
   }
   if (request.subject == Subject::reconfiguration) add_configurations(now, picture);
-  // The pieces of a migration say more than the logs do.
+  // The pieces of a migration say more than the logs do, unless the step is about a server that has none.
+  if (now.is_at(Stage::change_learned)) {
+    ServerSet unshown = request.milestone->servers;
+    for (const LogMigration& migration : picture.migrations) unshown &= ~server_bit(migration.server);
+    if (unshown != 0) picture.migrations.clear();
+  }
   if (!picture.migrations.empty()) return picture;
   add_logs(now, request.mergeable, picture);
   if (request.subject != Subject::reconfiguration) add_quorum(now, picture);

@@ -58,7 +58,7 @@ struct RepairDetail {
   LogIndex index = 0;                         ///< {i}: how far {s} has decided.
   LogIndex missed = 0;                        ///< How many of those entries its log had lacked.
   std::optional<MessageFacts> snapshot = {};  ///< What it has installed.
-  ServerId source = 0;                        ///< Who has sent it entries; 0 if that is not known.
+  ServerId source = 0;                        ///< Who has sent it entries; 0 unless that is one known server.
   LogIndex sent = 0;  ///< How many it has stored since the repair began, besides the snapshot.
   LogIndex first_sent = 0;
   uint32_t refusals = 0;  ///< How many of {o}'s messages it has refused meanwhile.
@@ -80,7 +80,7 @@ struct LossDetail : EntryDetail {
 
 /// For Stage::proposed, the stages of a future, and a recording's Stage::read_answered.
 struct FutureDetail : EntryDetail {
-  const char* cause = "";  ///< Why {s} has cancelled {e}, as News::reason. "{0}" stands for {b}.
+  const char* cause = "";     ///< Why {s} has cancelled {e}, as News::reason. "{0}" stands for {b}.
   bool is_premature = false;  ///< It has done so only because a rule is disabled.
 };
 
