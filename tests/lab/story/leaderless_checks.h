@@ -1,6 +1,7 @@
 // Says when each claim about ballots or registers is true.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 
@@ -103,14 +104,14 @@ inline ServerSet accepted_by(const Witness& w, const Epoch& ballot, const std::s
 }
 
 inline bool is_chosen_value(const Witness& w, const std::string& value) {
-  std::set<Epoch> ballots;
-  for (const auto& server : w.record.states)
-    for (const GlobalRecord::State& state : server.second)
-      if (state.event <= w.event && acceptor_in(state).value == value)
-        ballots.insert(acceptor_in(state).accepted);
-  return !w.seen.chosen.empty() && std::any_of(ballots.begin(), ballots.end(), [&](const Epoch& ballot) {
-    return count_of(accepted_by(w, ballot, value)) >= phase_quorum(w, true);
-  });
+  std::map<Epoch, ServerSet> acceptors;
+  uint32_t most = 0;
+  for (const auto& [id, states] : w.record.states)
+    for (const GlobalRecord::State& state : states)
+      if (const AcceptorState acceptor = acceptor_in(state);
+          state.event <= w.event && acceptor.value == value)
+        most = std::max(most, count_of(acceptors[acceptor.accepted] |= server_bit(id)));
+  return !w.seen.chosen.empty() && most >= phase_quorum(w, true);
 }
 
 /// Returns the state of acceptor `id` just before it promised `ballot`, if it has.
