@@ -38,6 +38,12 @@ inline bool links_allow_quorum(const Witness& w, const StoryClaim& c) {
   });
 }
 
+/// A poll names an epoch that nobody has begun yet.
+inline bool is_poll(const Witness& w, const GlobalRecord::Message& m) {
+  const SubjectCatalogue& catalogue = *w.world.protocol().info().subjects;
+  return m.is(catalogue.poll_type) || m.is(catalogue.poll_reply_type);
+}
+
 inline void add_cluster_checks(KindChecks& checks) {
   using namespace claims;
   using enum ActionKind;
@@ -114,9 +120,10 @@ inline void add_cluster_checks(KindChecks& checks) {
       {&kBelieveTheyLead, PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(w.is_up(id) && w.facts(id).leads)))},
       {&kDecideNothing, PAXO_CHECK_THAT((c.servers & w.deciders()) == 0)},
       {&kNotToldOfEpoch,
-       PAXO_CHECK_THAT(
-           w.all(c.servers, PAXO_SERVER(is_higher(c.epoch, w.facts(id).leads) &&
-                                        w.heard(id, PAXO_MESSAGE(is_equal(m.label.epoch, c.epoch))) == 0)))},
+       PAXO_CHECK_THAT(w.all(
+           c.servers,
+           PAXO_SERVER(is_higher(c.epoch, w.facts(id).leads) &&
+                       w.heard(id, PAXO_MESSAGE(is_equal(m.label.epoch, c.epoch) && !is_poll(w, m))) == 0)))},
 
       {&kRemoved, PAXO_CHECK_THAT(final_configuration(w.world).id > 1 &&
                                   (c.servers & (final_configuration(w.world).members |
@@ -293,7 +300,8 @@ inline bool lacks_own_entry(const Witness& w, const StoryClaim& c) {
 }
 
 inline bool is_waiting(const Witness& w, const StoryClaim& c) {
-  return w.holders(c) == c.servers &&
+  const uint64_t identity = w.now(first_of(c.servers)).log->identity(c.index);
+  return (w.holders(c) & w.where(PAXO_SERVER(w.now(id).log->identity(c.index) == identity))) == c.servers &&
          (!w.record.decisions.contains(c.index) || w.record.decisions.at(c.index).event > w.event);
 }
 
@@ -325,7 +333,8 @@ inline bool has_refused_entries(const Witness& w, const StoryClaim& c) {
         std::count_if(w.record.messages.begin(), w.record.messages.end(), [&](const auto& one) {
           const GlobalRecord::Message& m = one.second;
           return m.from == c.server && m.to == c.other && m.sent_event >= first && m.sent_event <= w.event &&
-                 m.label.traits.reply == ReplyKind::negative;
+                 m.label.traits.reply == ReplyKind::negative && !is_poll(w, m) &&
+                 !m.is(w.world.protocol().info().subjects->support_type);
         }));
   };
   for (uint64_t first = w.event; first > 0; --first)

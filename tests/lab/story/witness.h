@@ -57,7 +57,8 @@ struct Witness {
   }
   [[nodiscard]] ServerSet running() const { return where(PAXO_SERVER(is_up(id))); }
   [[nodiscard]] const ServerView& view(ServerId id) const {
-    return *std::find_if(seen.servers.begin(), seen.servers.end(), [&](const ServerView& one) { return one.id == id; });
+    return *std::find_if(seen.servers.begin(), seen.servers.end(),
+                         [&](const ServerView& one) { return one.id == id; });
   }
 
   // --- Links. A flapping one counts as working.
@@ -73,7 +74,9 @@ struct Witness {
   }
   template <class Predicate>
   [[nodiscard]] bool any_link(const Predicate& holds) const {
-    return where([&](ServerId from) { return where(PAXO_SERVER(id != from && holds(world.link(from, id)))) != 0; }) != 0;
+    return where([&](ServerId from) {
+             return where(PAXO_SERVER(id != from && holds(world.link(from, id)))) != 0;
+           }) != 0;
   }
 
   // --- Quorums, in the newest configuration that a server knows
@@ -82,7 +85,9 @@ struct Witness {
     const std::vector<Configuration> known = configurations_in(*now(id).log);
     return known.empty() ? Configuration{} : known.back();
   }
-  [[nodiscard]] ServerSet members(ServerId id) const { return configuration(id).members | configuration(id).outgoing; }
+  [[nodiscard]] ServerSet members(ServerId id) const {
+    return configuration(id).members | configuration(id).outgoing;
+  }
   [[nodiscard]] ServerSet other_members(ServerId id) const { return members(id) & ~server_bit(id); }
   [[nodiscard]] uint32_t write_size(ServerId id) const {
     const bool is_chosen = world.config().write_quorum != 0 && configuration(id).id <= 1;
@@ -97,12 +102,19 @@ struct Witness {
     return count_of(servers & known.members) >= size &&
            (known.outgoing == 0 || 2 * count_of(servers & known.outgoing) > count_of(known.outgoing));
   }
-  [[nodiscard]] bool can_elect(ServerId id, ServerSet servers) const { return is_quorum(id, servers, read_size(id)); }
-  [[nodiscard]] bool can_accept(ServerId id, ServerSet servers) const { return is_quorum(id, servers, write_size(id)); }
+  [[nodiscard]] bool can_elect(ServerId id, ServerSet servers) const {
+    return is_quorum(id, servers, read_size(id));
+  }
+  [[nodiscard]] bool can_accept(ServerId id, ServerSet servers) const {
+    return is_quorum(id, servers, write_size(id));
+  }
   /// Returns the leaders that could decide an entry.
-  [[nodiscard]] ServerSet deciders() const { return where(PAXO_SERVER(can_decide(world, *world.host(id), carries))); }
+  [[nodiscard]] ServerSet deciders() const {
+    return where(PAXO_SERVER(can_decide(world, *world.host(id), carries)));
+  }
   [[nodiscard]] bool follows(ServerId id, ServerId leader) const {
-    return !facts(id).leads && (now(id).aims.follows.owner == leader || is_equal(facts(id).promised, facts(leader).leads));
+    return !facts(id).leads &&
+           (now(id).aims.follows.owner == leader || is_equal(facts(id).promised, facts(leader).leads));
   }
 
   // --- Logs
@@ -114,9 +126,17 @@ struct Witness {
     return (uint64_t{command.client} << 32U | command.number) == entry.request;
   }
   [[nodiscard]] bool has(ServerId id, LogIndex index, const EntryName& entry) const {
-    return is_entry(now(id).log->at(index), entry);
+    // A no-op and a configuration entry have the same command.
+    const std::vector<Configuration> known =
+        entry.identity == 0 ? configurations_in(*now(id).log) : std::vector<Configuration>();
+    const bool is_change = std::any_of(known.begin(), known.end(),
+                                       [&](const Configuration& one) { return one.begins == index; });
+    return is_entry(now(id).log->at(index), entry) &&
+           (entry.kind != EntryName::Kind::change || entry.identity != 0 || is_change);
   }
-  [[nodiscard]] ServerSet holders(const StoryClaim& c) const { return where(PAXO_SERVER(has(id, c.index, c.entry))); }
+  [[nodiscard]] ServerSet holders(const StoryClaim& c) const {
+    return where(PAXO_SERVER(has(id, c.index, c.entry)));
+  }
   [[nodiscard]] bool is_in_a_log(const EntryName& entry) const {
     return where([&](ServerId id) {
              for (LogIndex index = 1; index <= now(id).log->facts().length; ++index)
@@ -140,10 +160,11 @@ struct Witness {
   [[nodiscard]] bool survives(const StoryClaim& c) const {
     for (const auto& [id, states] : record.states)
       for (size_t i = 1; i < states.size(); ++i)
-        if (const State& state = states[i]; state.event > event && state.facts.leads &&
-                                            !states[i - 1].facts.leads && state.log->facts().gone < c.index &&
-                                            is_higher(state.facts.leads, now(first_of(holders(c))).facts.promised) &&
-                                            !is_entry(state.log->at(c.index), c.entry))
+        if (const State& state = states[i];
+            state.event > event && state.facts.leads && !states[i - 1].facts.leads &&
+            state.log->facts().gone < c.index &&
+            is_higher(state.facts.leads, now(first_of(holders(c))).facts.promised) &&
+            !is_entry(state.log->at(c.index), c.entry))
           return false;
     return !record.decisions.contains(c.index) || is_decided(c.index, c.entry, UINT64_MAX);
   }
@@ -163,7 +184,8 @@ struct Witness {
   [[nodiscard]] ServerSet heard(ServerId to, const Predicate& holds) const {
     ServerSet senders = 0;
     for (const auto& [id, message] : record.messages)
-      if (message.to == to && message.arrived_event <= event && holds(message)) senders |= server_bit(message.from);
+      if (message.to == to && message.arrived_event <= event && holds(message))
+        senders |= server_bit(message.from);
     return senders;
   }
   /// Returns whether `from` sends such a message now, or would once its disk has finished writing.
@@ -175,8 +197,9 @@ struct Witness {
   /// Returns `candidate` and the servers whose promises or votes for `epoch` have reached it.
   [[nodiscard]] ServerSet supporters(ServerId candidate, const Epoch& epoch) const {
     const char* type = world.protocol().info().subjects->support_type;
-    return server_bit(candidate) | heard(candidate, PAXO_MESSAGE(m.is(type) && is_equal(m.label.epoch, epoch) &&
-                                                                 m.label.traits.reply != ReplyKind::negative));
+    return server_bit(candidate) |
+           heard(candidate, PAXO_MESSAGE(m.is(type) && is_equal(m.label.epoch, epoch) &&
+                                         m.label.traits.reply != ReplyKind::negative));
   }
 
   // --- Requests
@@ -184,25 +207,29 @@ struct Witness {
   /// Returns the newest history event of this kind up to now, or null.
   [[nodiscard]] const HistoryEvent* latest(const EntryName& request, HistoryEventKind kind) const {
     for (uint64_t at = world.history().length(); at > 0; --at)
-      if (const HistoryEvent& one = world.history().at(at); one.kind == kind && is_request(one.command, request))
+      if (const HistoryEvent& one = world.history().at(at);
+          one.kind == kind && is_request(one.command, request))
         return &one;
     return nullptr;
   }
   /// Returns whether that has happened in this event, at the claim's server.
   [[nodiscard]] bool happens(const StoryClaim& c, HistoryEventKind kind) const {
     const HistoryEvent* one = latest(c.entry, kind);
-    return one != nullptr && one->event == event && one->server == c.server && one->command.client == c.count &&
-           one->command.label() == c.entry.label;
+    return one != nullptr && one->event == event && one->server == c.server &&
+           one->command.client == c.count && one->command.label() == c.entry.label;
   }
   [[nodiscard]] bool awaits(ServerId id, const EntryName& entry) const {
     const std::vector<OpenFuture>& open = world.host(id)->futures;
-    return std::any_of(open.begin(), open.end(), [&](const OpenFuture& one) { return is_entry(&one.command, entry); });
+    return std::any_of(open.begin(), open.end(),
+                       [&](const OpenFuture& one) { return is_entry(&one.command, entry); });
   }
   /// Returns the future that server `id` has made for the entry, or null.
   [[nodiscard]] const FutureRecord* future(ServerId id, const EntryName& entry) const {
     const FutureTable& futures = world.futures();
-    for (uint64_t number = futures.made(); number > 0 && number + FutureTable::kKept > futures.made(); --number)
-      if (futures.at(number).server == id && is_entry(&futures.at(number).command, entry)) return &futures.at(number);
+    for (uint64_t number = futures.made(); number > 0 && number + FutureTable::kKept > futures.made();
+         --number)
+      if (futures.at(number).server == id && is_entry(&futures.at(number).command, entry))
+        return &futures.at(number);
     return nullptr;
   }
 
@@ -213,7 +240,8 @@ struct Witness {
     const std::vector<State>& states = record.states.at(id);
     size_t count = 0;
     for (size_t i = 1; i < states.size(); ++i)
-      if (states[i].event > first && states[i].facts.leads && states[i].facts.leads != states[i - 1].facts.leads)
+      if (states[i].event > first && states[i].facts.leads &&
+          states[i].facts.leads != states[i - 1].facts.leads)
         ++count;
     return count;
   }
@@ -222,7 +250,8 @@ struct Witness {
     const SubjectCatalogue& catalogue = *world.protocol().info().subjects;
     return record.ever(id, first, UINT64_MAX,
                        PAXO_STATE(is_higher(s.facts.promised, record.at(id, first).facts.promised))) ||
-           record.any_message(PAXO_MESSAGE(m.from == id && m.sent_event > first && m.is(catalogue.poll_type)));
+           record.any_message(
+               PAXO_MESSAGE(m.from == id && m.sent_event > first && m.is(catalogue.poll_type)));
   }
 };
 
