@@ -29,7 +29,7 @@ void RepairDetector::open(const ClusterChange& change, ServerId id, Occasion occ
                           const ServerFacts& leader) {
   const ServerFacts& server = *change.running(id);
   if (server.facts.standing == Standing::spare) occasion = Occasion::new_server;
-  OpenRepair repair{{.occasion = occasion, .began_event = change.facts().event()}, leader.facts.decided};
+  OpenRepair repair{{.occasion = occasion}, leader.facts.decided};
   if (occasion == Occasion::new_leader) repair.length = leader.facts.length;
   repair.settled = change.first_known(server, std::max(server.facts.decided, server.disk.gone) + 1) - 1;
   repair.compacted = server.disk.gone;

@@ -54,7 +54,6 @@ struct RepairDetail {
   };
 
   Occasion occasion = Occasion::comeback;
-  uint64_t began_event = 0;
   LogIndex index = 0;                         ///< {i}: how far {s} has decided.
   LogIndex missed = 0;                        ///< How many of those entries its log had lacked.
   std::optional<MessageFacts> snapshot = {};  ///< What it has installed.
