@@ -43,8 +43,8 @@ struct EntryName {
   uint64_t request =
       0;  ///< The same for all attempts of one request. It is 0 for a no-op, and in a recording.
 
-  /// An entry without a command is named by these, as one that a scenario gives by its term alone. Others have
-  /// neither.
+  /// An entry without a command is named by these, as one that a scenario gives by its term alone. Others
+  /// have neither.
   LogIndex index = 0;
   uint64_t term = 0;  ///< 0 if its log does not record one.
 

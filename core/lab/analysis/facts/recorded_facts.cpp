@@ -112,7 +112,7 @@ uint64_t RecordedFacts::identity(ServerId id, LogIndex index) const {
 EntryName RecordedFacts::entry(ServerId id, LogIndex index) const {
   const traces::ReportedEntry held = reported_entry(id, index);
   EntryName name{traces::without_markup(store_.texts().shown(held.label)), 0,
-          held.stop_sign ? EntryName::Kind::change : EntryName::Kind::command};
+                 held.stop_sign ? EntryName::Kind::change : EntryName::Kind::command};
   if (name.label.empty() && !held.stop_sign) {
     name.index = index;
     name.term = log_order_ == LogOrder::last_entry ? held.epoch.number : 0;

@@ -164,8 +164,8 @@ void SimulatedReplay::add_outcomes() {
     const bool is_premature = std::any_of(switches.begin(), switches.end(), [&](const SwitchInfo& one) {
       return std::string_view(one.id) == told.news.rule;
     });
-    step_.futures.push_back(
-        {kind, told.server, told.news.index, request->name, told.news.reason, told.news.ended_by, is_premature});
+    step_.futures.push_back({kind, told.server, told.news.index, request->name, told.news.reason,
+                             told.news.ended_by, is_premature});
     if (kind != Kind::retried) requests.erase(request);
   }
   if (!step_.is_action) return;
