@@ -12,7 +12,8 @@ constexpr StageText kLeaderChangeStages[] = {
     {Stage::majority_joined, "A majority joins", "{set} {has|have} moved to view {b}.",
      "They accept nothing more from the old primary. [The new primary needs the logs of a majority, which "
      "DoViewChange messages carry.]"},
-    {Stage::campaign_failed, "{o}'s view change stalls", "{o} cannot complete the change to view {b} for now."},
+    {Stage::campaign_failed, "{o}'s view change stalls",
+     "{o} cannot complete the change to view {b} for now."},
     {Stage::leader_established, "{s} takes over", "{s} becomes the primary of view {b}, and {adopts}.",
      "{comparison} [The log from the latest view that had a primary wins, and length only breaks a tie.]"},
     {Stage::followers_synchronized, "Backups synchronize", "{set} {has|have} {s}'s log in view {b}.",

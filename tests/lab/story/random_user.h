@@ -62,7 +62,9 @@ inline std::vector<std::string> random_actions(const Run& run, Rng& rng, int num
   const ServerSet all = (server_bit(count) << 1) - server_bit(1),
                   side = (rng.next() | server_bit(target)) & all;
   const std::string other = server_label((target + rng.below(count - 1)) % count + 1);
-  const auto one_of = [&](std::initializer_list<std::string> actions) { return actions.begin()[rng.below(actions.size())]; };
+  const auto one_of = [&](std::initializer_list<std::string> actions) {
+    return actions.begin()[rng.below(actions.size())];
+  };
   switch (rng.below(21)) {
     case 0:
     case 1:
@@ -98,12 +100,14 @@ inline std::vector<std::string> random_actions(const Run& run, Rng& rng, int num
       return {concat("cut ", name, ">", other)};
     case 13: {
       std::string links;
-      for (const ServerId id : servers_in(side & ~server_bit(target))) append_item(links, ",", server_label(id), ">", name);
+      for (const ServerId id : servers_in(side & ~server_bit(target)))
+        append_item(links, ",", server_label(id), ">", name);
       if (links.empty()) return {};
       return {"cut " + links};
     }
     case 14:
-      return {one_of({"loss all 10%", concat("loss ", name, "-", other, " 40%"), concat("flap ", name, "-", other, " 700ms")})};
+      return {one_of({"loss all 10%", concat("loss ", name, "-", other, " 40%"),
+                      concat("flap ", name, "-", other, " 700ms")})};
     case 15:
       return {concat("disk ", name, one_of({" full", " full", " slow 150ms", " ok"}))};
     case 16:

@@ -104,8 +104,8 @@ void check_spans(const Run& side, std::span<const DecidingSpan> spans) {
   }
 }
 
-/// Checks every claim of the closing sentence and of each side's headline, and that they leave out no figure of
-/// the strip or of Metrics. Returns the metrics of both sides.
+/// Checks every claim of the closing sentence and of each side's headline, and that they leave out no figure
+/// of the strip or of Metrics. Returns the metrics of both sides.
 std::array<RunMetrics, 2> check_closing_sentence(Run& run) {
   using namespace story_test;
   ComparisonOutcome outcome(run);
@@ -116,7 +116,8 @@ std::array<RunMetrics, 2> check_closing_sentence(Run& run) {
   Experiment experiment(run, {});
   experiment.finish();
   const std::array metrics = {experiment.series()[0].runs[0], experiment.series()[1].runs[0]};
-  const GlobalRecord records[] = {{run.simulation(), run.end_us()}, {run.beside()->simulation(), run.end_us()}};
+  const GlobalRecord records[] = {{run.simulation(), run.end_us()},
+                                  {run.beside()->simulation(), run.end_us()}};
   const Observation seen[] = {run.observe({}), run.beside()->observe({})};
   const std::array sides = {SideWitness{{run, records[0], seen[0]}, run.now_us(), metrics[0]},
                             SideWitness{{*run.beside(), records[1], seen[1]}, run.now_us(), metrics[1]}};
@@ -147,8 +148,11 @@ std::array<RunMetrics, 2> check_closing_sentence(Run& run) {
 void check_table(const Run& run, uint64_t seed) {
   const Protocol<Command>* protocols[] = {&run.world().protocol(), &run.beside()->world().protocol()};
   const Scenario scenario = required(plan_sweep(run.simulation(), protocols[1]->info().id)).scenario;
-  const std::unique_ptr<Run> opened = required(Run::create(
-      scenario, {.protocol = protocols[0]->info().id, .seed = seed, .switches_off = {}, .right = RightSide{protocols[1]->info().id}}));
+  const std::unique_ptr<Run> opened =
+      required(Run::create(scenario, {.protocol = protocols[0]->info().id,
+                                      .seed = seed,
+                                      .switches_off = {},
+                                      .right = RightSide{protocols[1]->info().id}}));
   opened->run_to_end();
   const std::array<RunMetrics, 2> metrics = check_closing_sentence(*opened);
   for (const size_t side : {0U, 1U}) {

@@ -27,7 +27,9 @@ do = "crash A"
 [[step]]
 at = "2s"
 do = ["restart A"]
-)", "test")), {}));
+)",
+                                                                               "test")),
+                                                        {}));
   run->run_to_end();
   Story story(run->simulation(), *run->simulation().protocol().info().subjects);
   story.advance();
@@ -43,7 +45,8 @@ do = ["restart A"]
   };
   const auto verdict = [&](const Sentences& said, const std::string& more = "") {
     const Observation seen = run->observe({1, 64});
-    const std::vector<std::string> found = objections(Witness(*run, record, seen), phrases, said, said.text(phrases) + more);
+    const std::vector<std::string> found =
+        objections(Witness(*run, record, seen), phrases, said, said.text(phrases) + more);
     return found.empty() ? "is true" : found.front().substr(0, found.front().find(':'));
   };
 
@@ -63,11 +66,13 @@ do = ["restart A"]
     CHECK(verdict(Sentences().say(kKnowsDecided, {.server = kA, .index = decided})) == "is true");
     CHECK(verdict(Sentences().say(kKnowsDecided, {.server = kA, .index = decided + 1})) == "is false");
     // The restarted server's commit index was 0, but its disk had x=1.
-    CHECK(verdict(Sentences().say(kHadMissed, {.server = kA, .other = won.server, .count = decided})) == "is false");
+    CHECK(verdict(Sentences().say(kHadMissed, {.server = kA, .other = won.server, .count = decided})) ==
+          "is false");
   }
   SUBCASE("a rule of another variant, and a fact that poses as a rule") {
     CHECK(verdict(Sentences().quote(kRule, "Each server votes once per term.")) == "is true");
-    for (const char* rule : {"A server increments its term only if a majority would vote for it.", "B votes once.", "A is down.", "Every majority is 3."})
+    for (const char* rule : {"A server increments its term only if a majority would vote for it.",
+                             "B votes once.", "A is down.", "Every majority is 3."})
       CHECK(verdict(Sentences().quote(kRule, rule)) == "is false");
   }
   SUBCASE("another event's report") {

@@ -203,8 +203,8 @@ uint64_t SubjectWorkspace::go_back() {
   return place.moment.event;
 }
 
-void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress, const Repair* repair, BesideLab& beside,
-                               const Layout& layout, const Shell& shell) {
+void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress, const Repair* repair,
+                               BesideLab& beside, const Layout& layout, const Shell& shell) {
   if (!subject_) return;
   if (!comparison_) {
     refresh_run(player, progress, repair, layout, shell);
@@ -224,8 +224,8 @@ void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress
   layout.is_lecture ? vote_.follow(vote_place()) : vote_.close();
 }
 
-void SubjectWorkspace::refresh_run(RunPlayer& player, const ProgressReport* progress, const Repair* repair, const Layout& layout,
-                                   const Shell& shell) {
+void SubjectWorkspace::refresh_run(RunPlayer& player, const ProgressReport* progress, const Repair* repair,
+                                   const Layout& layout, const Shell& shell) {
   const ObservedRun run = observed();
   cursor().advance(0);
   const StoryStep* step = invites() ? nullptr : cursor().current();
@@ -273,7 +273,8 @@ void SubjectWorkspace::refresh_run(RunPlayer& player, const ProgressReport* prog
   strip_.read_share = pace_.is_on() && !shell.reduced_motion ? pace_.share() : 1;
 }
 
-void SubjectWorkspace::tell(RunPlayer& player, const StoryStep* step, const ProgressReport* progress, const Repair* repair) {
+void SubjectWorkspace::tell(RunPlayer& player, const StoryStep* step, const ProgressReport* progress,
+                            const Repair* repair) {
   const ObservedRun run = observed();
   const Observation& seen = player.observation();
   const Milestone* leading = step != nullptr ? &leading_milestone(*catalogue_, *step, subject_) : nullptr;

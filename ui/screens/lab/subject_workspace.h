@@ -61,8 +61,8 @@ class SubjectWorkspace {
   bool work(bool is_playing);
   /// Describes the player's moment, if that has changed, and moves on to the frame at `shell.now_s`.
   /// `progress` is the verdict, or null while there is none.
-  void refresh(RunPlayer& player, const ProgressReport* progress, const Repair* repair, BesideLab& beside, const Layout& layout,
-               const Shell& shell);
+  void refresh(RunPlayer& player, const ProgressReport* progress, const Repair* repair, BesideLab& beside,
+               const Layout& layout, const Shell& shell);
   /// Shows with motion how the run has come from event `from` to event `to`, once it is there.
   void arrive(uint64_t from, uint64_t to) { arrival_ = Arrival{from, to}; }
   /// Ends the motion that Next has begun. Returns false if there is none.
@@ -130,8 +130,8 @@ class SubjectWorkspace {
     return comparison_ ? comparison_->prediction() : prediction_;
   }
   [[nodiscard]] ClassVote::Place vote_place() const;
-  void refresh_run(RunPlayer& player, const ProgressReport* progress, const Repair* repair, const Layout& layout,
-                   const Shell& shell);
+  void refresh_run(RunPlayer& player, const ProgressReport* progress, const Repair* repair,
+                   const Layout& layout, const Shell& shell);
   /// Returns the demonstrations, or else the ready-made comparisons, if the run is the untouched start.
   [[nodiscard]] std::vector<Invitation> invitations(bool of_comparisons) const;
   void draw_run(Context& context, const Layout& layout, const Observation& cluster);

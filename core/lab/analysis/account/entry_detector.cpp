@@ -123,7 +123,8 @@ void EntryDetector::observe_futures(const ClusterChange& change, Milestones& fou
       found.push_back({.stage = kStages[static_cast<size_t>(future.kind)],
                        .server = future.server,
                        .epoch = future.ended_by,
-                       .detail = FutureDetail{{future.entry, future.index, !is_followed}, future.cause, future.is_premature}});
+                       .detail = FutureDetail{
+                           {future.entry, future.index, !is_followed}, future.cause, future.is_premature}});
   }
 }
 

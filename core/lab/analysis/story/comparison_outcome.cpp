@@ -18,9 +18,10 @@ void add_gaps(Sentences& said, const AvailabilityRecord& record, TimeUs now_us) 
   const GapSummary gaps = record.gaps_until(now_us);
   const DecidingSpan& last = record.spans_until(now_us).back();
   said.add(Join::space,
-           gaps.count == 0 ? (last.is_start_up ? kStillStarting : kNoGap)
+           gaps.count == 0  ? (last.is_start_up ? kStillStarting : kNoGap)
            : gaps.count > 1 ? kSeveralGaps
-           : last.is_gap() ? kOpenGap : kOneGap,
+           : last.is_gap()  ? kOpenGap
+                            : kOneGap,
            {.count = gaps.count, .time_us = gaps.longest_us});
   if (is_gap_between_configurations(record.spans_until(now_us))) said.add(Join::space, kWhileReconfiguring);
 }
@@ -98,7 +99,8 @@ Sentences transfer_clause(const Run& side) {
   size_t position = 0;
   for (const ServerId id : servers_in(senders)) {
     const ClaimKind& kind = position > 0 ? kSendsToo : count_of(senders) == 1 ? kSendsAlone : kSends;
-    said.add(list_join(position++, count_of(senders), Join::comma), kind, {.server = id, .count = transfer.entries[id]});
+    said.add(list_join(position++, count_of(senders), Join::comma), kind,
+             {.server = id, .count = transfer.entries[id]});
   }
   return senders == 0 ? said : said.add(Join::comma, kTransferTakes, {.time_us = transfer.duration_us});
 }
@@ -144,7 +146,8 @@ Sentences closing_claims(const Run& run, const ComparisonOutcome& outcome, const
   // Two durations are alike if they are rounded to the same.
   const auto are_alike = [&](const Sentences& one, const Sentences& other) {
     const Phrases phrases{run.names(), {}};
-    return Sentences().say(kBothSides).add(one).text(phrases) == Sentences().say(kBothSides).add(other).text(phrases);
+    return Sentences().say(kBothSides).add(one).text(phrases) ==
+           Sentences().say(kBothSides).add(other).text(phrases);
   };
   Sentences said;
   if (are_alike(clause(0), clause(1))) {
@@ -161,7 +164,9 @@ Sentences closing_claims(const Run& run, const ComparisonOutcome& outcome, const
     const Sentences transfer = transfer_clause(side_of(run, side));
     if (transfer.empty()) continue;
     if (!has_transfer) said.say(kLogsTransferred);
-    said.add(has_transfer ? Join::semicolon : Join::colon, kInSide, {.count = side}).naming(names[side]).add(transfer);
+    said.add(has_transfer ? Join::semicolon : Join::colon, kInSide, {.count = side})
+        .naming(names[side])
+        .add(transfer);
     has_transfer = true;
   }
   return said;

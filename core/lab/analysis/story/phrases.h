@@ -19,8 +19,8 @@ struct Phrases {
   [[nodiscard]] std::string name(ServerId id) const { return server_name(names, id); }
   /// Returns "A, B and C".
   [[nodiscard]] std::string list(ServerSet servers) const;
-  /// Returns "z=3", "entry 4 (term 2)" or "the stop-sign". A command keeps its case at the start of a sentence. `which` tells two
-  /// changes of the members apart: "earlier ".
+  /// Returns "z=3", "entry 4 (term 2)" or "the stop-sign". A command keeps its case at the start of a
+  /// sentence. `which` tells two changes of the members apart: "earlier ".
   [[nodiscard]] std::string entry(const EntryName& entry, bool begins_sentence = false,
                                   const char* which = "") const;
 };

@@ -52,9 +52,9 @@ void add_result(StepClaims& said, const Story& story, const Milestone& rest, con
   // On an unreliable network, the account may know of later gaps.
   const bool is_lasting = !is_restless && spans.back().from_us <= story.run().now_us();
   // A request can wake a cluster that has no leader, so only the verdict knows whether that is stuck.
-  const bool is_stuck = is_lasting && spans.back().leader == 0 &&
-                        (has_no_quorum || (setting.progress != nullptr &&
-                                           setting.progress->verdict == ProgressVerdict::stuck));
+  const bool is_stuck =
+      is_lasting && spans.back().leader == 0 &&
+      (has_no_quorum || (setting.progress != nullptr && setting.progress->verdict == ProgressVerdict::stuck));
   if (is_stuck) said.headline = Sentences().say(kStuck).add(said.headline);
   if (is_stuck || is_restless) {
     said.wants_repair = setting.repair == nullptr;
@@ -65,7 +65,8 @@ void add_result(StepClaims& said, const Story& story, const Milestone& rest, con
   const GapSummary gaps = summarize_gaps(spans);
   if (gaps.count == 0) return;
   if (!is_gap_between_configurations(spans)) said.headline = recovery_headline(gaps).add(said.headline);
-  said.reason.say(gaps.count == 1 ? kGapLasted : kGapsLasted, {.count = gaps.count, .time_us = gaps.longest_us});
+  said.reason.say(gaps.count == 1 ? kGapLasted : kGapsLasted,
+                  {.count = gaps.count, .time_us = gaps.longest_us});
 }
 
 }  // namespace paxoscope

@@ -11,7 +11,7 @@
 namespace paxoscope {
 
 struct ProgressReport;  // analysis/availability/progress_check.h
-struct Repair;  // analysis/availability/repair_search.h
+struct Repair;          // analysis/availability/repair_search.h
 
 /// What is said of a step. Its claims refer to the story's milestones, and are valid as long as those are.
 struct StepClaims {

@@ -81,7 +81,8 @@ std::string claim_text(const Phrases& phrases, const StoryClaim& claim, bool is_
     if (wording.empty()) break;
     const std::string_view key = take_until(wording, '}');
     text += claim_value(phrases, claim, key, is_capitalized && text.empty());
-    if (key == "e" && claim.entry.index == claim.index && claim.index != 0) take_prefix(wording, " at index {i}");
+    if (key == "e" && claim.entry.index == claim.index && claim.index != 0)
+      take_prefix(wording, " at index {i}");
   }
   return text;
 }

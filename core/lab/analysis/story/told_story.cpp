@@ -17,7 +17,8 @@ ToldStep tell_step_of(const Run& run, const Story& story, const StoryStep& step,
       run.options().plays == Side::right ? std::vector<LessonStep>() : run.lesson();
   ToldStep told = tell_step(story, step, {seen, narration, view});
   std::optional<ProgressReport> report;
-  if (told.wants_progress) told = tell_step(story, step, {seen, narration, view, &report.emplace(check_progress(run.world()))});
+  if (told.wants_progress)
+    told = tell_step(story, step, {seen, narration, view, &report.emplace(check_progress(run.world()))});
   // A comparison has no room for a repair on each side.
   if (!told.wants_repair || run.beside() != nullptr || run.options().plays == Side::right) return told;
   const Repair repair = find_repair(run.world());
