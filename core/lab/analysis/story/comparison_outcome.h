@@ -35,15 +35,17 @@ class ComparisonOutcome {
   bool is_complete_ = false;
 };
 
+/// Returns the claims of outcome_headline(), which are empty if there is no headline.
+Sentences outcome_claims(const ComparisonOutcome& outcome, size_t side, TimeUs now_us);
 /// Returns "Recovered after 1.20 s." or "Still down." for a side that is at rest at `now_us`. Returns nothing
 /// if the side could decide throughout, or has not settled.
-Sentences outcome_claims(const ComparisonOutcome& outcome, size_t side, TimeUs now_us);
 std::optional<std::string> outcome_headline(const ComparisonOutcome& outcome, size_t side, TimeUs now_us);
 
-/// Returns a sentence with each side's gaps, its downtime and their cause, and another one if servers were
-/// added. `run` must be at rest. `reports` are the verdicts on its sides; without them, no cause is named.
+/// Returns the claims of compare_outcomes().
 Sentences closing_claims(const Run& run, const ComparisonOutcome& outcome, const SideNames& names,
                          const std::array<const ProgressReport*, 2>& reports);
+/// Returns a sentence with each side's gaps, its downtime and their cause, and another one if servers were
+/// added. `run` must be at rest. `reports` are the verdicts on its sides; without them, no cause is named.
 std::string compare_outcomes(const Run& run, const ComparisonOutcome& outcome, const SideNames& names,
                              const std::array<const ProgressReport*, 2>& reports);
 
