@@ -124,9 +124,7 @@ void BallotRecord::note_phase_two(const Change& change, Attempt& attempt) {
   attempt.heard |= server_bit(change.message != nullptr ? change.message->from : change.id);
   std::erase_if(detail.reports,
                 [&](const AcceptedProposal& report) { return !contains(attempt.heard, report.acceptor); });
-  const AcceptedProposal* highest = nullptr;
-  for (const AcceptedProposal& report : detail.reports)
-    if (report.ballot && (highest == nullptr || report.ballot > highest->ballot)) highest = &report;
+  const AcceptedProposal* highest = detail.highest_report();
   detail.is_phase_two = true;
   detail.needed = after.quorums.write;
   detail.value = after.proposed;

@@ -92,16 +92,8 @@ class BallotWriter {
     return value ? name_of_command(*value) : EntryName();
   }
 
-  /// Returns the promise with the highest accepted ballot, or null if none has one.
-  [[nodiscard]] const AcceptedProposal* highest_report() const {
-    const AcceptedProposal* highest = nullptr;
-    for (const AcceptedProposal& report : detail_.reports)
-      if (report.ballot && (highest == nullptr || report.ballot > highest->ballot)) highest = &report;
-    return highest;
-  }
-
   void reports(Join join) {
-    if (const AcceptedProposal* highest = highest_report())
+    if (const AcceptedProposal* highest = detail_.highest_report())
       said_.reason.add(join, claims::kHadAccepted, {.other = highest->acceptor, .epoch = highest->ballot})
           .about(name_of(highest->value));
     else
@@ -122,7 +114,7 @@ class BallotWriter {
 
   void pick() {
     using namespace claims;
-    const AcceptedProposal* highest = highest_report();
+    const AcceptedProposal* highest = detail_.highest_report();
     const std::optional<Command>& own = detail_.own_value;
     const bool is_adopted = highest != nullptr && highest->value == detail_.value;
     const bool is_displaced = is_adopted && own && own->label() != detail_.value->label();

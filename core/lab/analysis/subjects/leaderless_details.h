@@ -34,6 +34,14 @@ struct BallotDetail {
   std::optional<Command> own_value = {};       ///< What the proposer's client has proposed.
   std::vector<AcceptedProposal> reports = {};  ///< One for each promise.
   HistoryEvent answer = {};                    ///< With Stage::proposal_ended.
+
+  /// Returns the report with the highest accepted ballot, or null if none has one.
+  [[nodiscard]] const AcceptedProposal* highest_report() const {
+    const AcceptedProposal* highest = nullptr;
+    for (const AcceptedProposal& report : reports)
+      if (report.ballot && (highest == nullptr || report.ballot > highest->ballot)) highest = &report;
+    return highest;
+  }
 };
 
 /// A register's value with its timestamp. Without a timestamp, nothing has been written.
