@@ -27,9 +27,13 @@ StoryEnd::Kind Story::find_end() {
 }
 
 bool Story::advance(uint64_t max_events) {
+  // Where a restless story ends depends on when that is checked, and a longer run must not change it.
+  const RunMoment deadline = !account_.has_current_actions()    ? RunMoment{}
+                             : end_ == StoryEnd::Kind::restless ? RunMoment{finder().now().event, INT64_MAX}
+                                                                : deadline_;
   if (account_.follow_inputs()) {
     end_ = StoryEnd::Kind::open;
-    deadline_ = {};
+    deadline_ = deadline;
     edited_.reset();
   }
   const uint64_t known = run().simulation() != nullptr ? run().event() : run().timeline().last_event;
