@@ -1,6 +1,7 @@
 #include "analysis/story/ballot_folding.h"
 
 #include <algorithm>
+#include <array>
 #include <span>
 #include <utility>
 
@@ -44,7 +45,7 @@ class BallotFolder {
         if (milestone.stage == Stage::ballot_refused && detail->rival.owner != milestone.server && series)
           std::get<BallotDetail>(told[*series].detail).preempted |= server_bit(milestone.server);
         if (milestone.stage != Stage::ballot_started) continue;
-        last_folded_us_ = milestone.time_us;
+        last_folded_us_[milestone.server] = milestone.time_us;
         const ServerSet proposer = server_bit(milestone.server);
         if (!series) {
           series = told.size();
@@ -64,7 +65,13 @@ class BallotFolder {
     return series;
   }
 
-  [[nodiscard]] TimeUs last_folded_us() const { return last_folded_us_; }
+  /// Returns those of `proposers` whose latest folded ballot has begun after `time_us`.
+  [[nodiscard]] ServerSet active_after(ServerSet proposers, TimeUs time_us) const {
+    ServerSet active = 0;
+    for (const ServerId id : servers_in(proposers))
+      if (last_folded_us_[id] > time_us) active |= server_bit(id);
+    return active;
+  }
 
  private:
   static bool has(const std::vector<uint32_t>& attempts, uint32_t attempt) {
@@ -93,8 +100,8 @@ class BallotFolder {
 
   std::span<Milestone> episode_;
   TimeUs period_us_;
-  std::vector<uint32_t> folded_;  ///< The attempts that are left out.
-  TimeUs last_folded_us_ = 0;
+  std::vector<uint32_t> folded_;                             ///< The attempts that are left out.
+  std::array<TimeUs, kMaxServers + 1> last_folded_us_ = {};  ///< By proposer.
   bool replaces_previous_ = false;
 };
 
@@ -110,11 +117,9 @@ ServerSet fold_ballots(Milestones& milestones, StoryEnd& end) {
     BallotFolder folder({first, next}, end.period_us);
     const std::optional<size_t> series = folder.append_to(told);
     first = next;
-    if (!series || next != last || end.kind != StoryEnd::Kind::restless ||
-        end.now.time_us - folder.last_folded_us() >= end.calm_us)
-      continue;
-    endless = told[*series].servers;
-    end.settled = {told.back().event, told.back().time_us};
+    if (!series || next != last || end.kind != StoryEnd::Kind::restless) continue;
+    endless = folder.active_after(told[*series].servers, end.now.time_us - end.calm_us);
+    if (endless != 0) end.settled = {told.back().event, told.back().time_us};
   }
   milestones = std::move(told);
   return endless;
