@@ -32,6 +32,13 @@ std::string state_headline(const Observation& seen) {
 
 namespace {
 
+bool is_about_members(const Milestone& milestone) {
+  const Action* action = milestone.action();
+  return milestone.find<MembersDetail>() != nullptr ||
+         (action != nullptr &&
+          (action->kind == ActionKind::add_spare || action->kind == ActionKind::reconfigure));
+}
+
 SubjectPicture describe_whole_subject(const SubjectRequest& request) {
   const ObservedRun& run = request.run;
   const std::unique_ptr<ClusterFacts> facts = run.facts_at(request.seen.event.number);
@@ -57,7 +64,7 @@ SubjectPicture describe_whole_subject(const SubjectRequest& request) {
   }
   if (request.subject == Subject::reconfiguration) add_configurations(now, picture);
   // The pieces of a migration say more than the logs do, unless the step is about a server that has none.
-  if (now.is_at(Stage::change_learned)) {
+  if (request.milestone != nullptr && is_about_members(*request.milestone)) {
     ServerSet unshown = request.milestone->servers;
     for (const LogMigration& migration : picture.migrations) unshown &= ~server_bit(migration.server);
     if (unshown != 0) picture.migrations.clear();
