@@ -154,7 +154,7 @@ void RepairDetector::conclude(const ClusterChange& change, const Epoch& leader, 
     // The leader change tells of the servers that simply take the new leader's log.
     if (detail.occasion == Occasion::new_leader && detail.refusals == 0 && !detail.snapshot) continue;
     repaired_ = (repaired_ | server_bit(id)) & change.running_where([&](const ServerFacts& one) {
-      return is_following(change, one, leader, target);
+      return is_following(change, one, leader, detail.index);
     });
     found.push_back({.stage = Stage::caught_up,
                      .server = id,
