@@ -92,15 +92,16 @@ void join_resumed_campaigns(Milestones& milestones) {
       ++failed;
       continue;
     }
-    const auto next = std::find_if(failed + 1, milestones.end(), [&](const Milestone& one) {
-      return begins_episode(one) || (is_candidacy(one.stage) && one.server == failed->other) ||
-             one.stage == Stage::leader_established;
+    const auto is_win = [](const Milestone& one) { return one.stage == Stage::leader_established; };
+    const auto won = std::find_if(failed + 1, milestones.end(), [&](const Milestone& one) {
+      return begins_episode(one) || (is_win(one) && one.epoch == failed->epoch);
     });
-    if (next == milestones.end() || next->stage != Stage::leader_established ||
-        next->epoch != failed->epoch) {
+    if (won == milestones.end() || !is_win(*won)) {
       ++failed;
       continue;
     }
+    // A rival with a lower epoch may win first.
+    const auto next = std::find_if(failed + 1, milestones.end(), is_win);
     const uint32_t election = failed->election;
     for (Milestone& milestone : milestones)
       if (milestone.election == election) milestone.election = next->election;
