@@ -207,7 +207,16 @@ void EntryDetector::observe_additions(const ClusterChange& change, const ServerF
     auto followed = std::find_if(followed_.begin(), followed_.end(), [&](const FollowedEntry& one) {
       return one.index == index && one.identity == identity;
     });
-    if (!server.facts.leads || is_twin(server.id)) continue;
+    if (is_twin(server.id)) continue;
+    if (!server.facts.leads) {
+      // A leader that has promised a higher ballot still proposes entries, but does not accept them itself.
+      if (followed == followed_.end() && facts.world() != nullptr &&
+          change.catalogue.log_order == LogOrder::per_index && proposals_.contains(name.identity) &&
+          facts.holders(index, identity) == server_bit(server.id) &&
+          !is_displaced_at(change.replay, index, identity))
+        followed_.push_back({name, index, identity});
+      continue;
+    }
     if (followed != followed_.end()) {
       // Its proposer may send it again to a leader that lacks it.
       if (server.facts.leads != leader_ || !std::exchange(followed->is_left_out, false)) continue;
