@@ -33,6 +33,14 @@ bool has_ended(const ClusterChange& change, ServerId id, const Epoch& epoch) {
   return !epoch.is_term && change.facts().newest_configuration(id).id > epoch.configuration;
 }
 
+/// A proposer whose acceptor has promised a rival's ballot may still finish phase 1 of its own.
+bool keeps_campaigning(const ServerChange& change) {
+  const ServerId id = change.after.id;
+  return change.cluster.catalogue.log_order == LogOrder::per_index &&
+         change.after.facts.promised.owner != id &&
+         change.cluster.facts().describe(id).role == Role::candidate;
+}
+
 }  // namespace
 
 void ElectionDetector::add(Milestone milestone, Milestones& found) const {
@@ -115,7 +123,7 @@ void ElectionDetector::observe(const ServerChange& change, Milestones& found) {
            .detail = StepDownDetail{true}},
           found);
     else if (supported_.owner == id && supported_ != leader_ && before.promised == supported_ &&
-             supersedes(facts.promised, supported_))
+             supersedes(facts.promised, supported_) && !keeps_campaigning(change))
       add({.stage = Stage::stepped_down,
            .server = id,
            .other = teller,
