@@ -44,6 +44,23 @@ inline bool is_poll(const Witness& w, const GlobalRecord::Message& m) {
   return m.is(catalogue.poll_type) || m.is(catalogue.poll_reply_type);
 }
 
+/// A leader that is paused remains the leader until another takes over.
+inline bool was_leader(const Witness& w, const StoryClaim& c) {
+  const auto is_replaced = [&](const Epoch& epoch) {
+    return w.where(PAXO_SERVER(w.record.ever(
+               id, 0, w.event, PAXO_STATE(s.facts.leads && is_higher(s.facts.leads, epoch))))) != 0;
+  };
+  return !w.is_up(c.server) &&
+         w.record.ever(
+             c.server, w.event - std::min<uint64_t>(w.event, kMaxServers), w.event,
+             PAXO_STATE(s.facts.leads && (s.status == ServerStatus::up || !is_replaced(s.facts.leads))));
+}
+
+/// A server that asks for pre-votes has given up on its leader, although it is still in that leader's term.
+inline bool has_given_up_on(const Witness& w, ServerId id, ServerId leader) {
+  return w.view(id).role == Role::candidate && w.now(id).aims.follows.owner != leader;
+}
+
 inline void add_cluster_checks(KindChecks& checks) {
   using namespace claims;
   using enum ActionKind;
@@ -55,7 +72,10 @@ inline void add_cluster_checks(KindChecks& checks) {
       {&kSparesStart, PAXO_CHECK_THAT((c.servers & ~struck(w, add_spare)) == 0)},
       {&kDown, PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(w.now(id).status == ServerStatus::down)))},
       {&kPaused, PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(w.now(id).status == ServerStatus::paused)))},
-      {&kLinksCut, PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(!carries_now(w.world, c.server, id))))},
+      {&kLinksCut, PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(!carries_now(w.world, c.server, id) &&
+                                                                !carries_now(w.world, id, c.server))))},
+      {&kLinksCutOneWay, PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(!carries_now(w.world, c.server, id) &&
+                                                                      carries_now(w.world, id, c.server))))},
       {&kCannotHear, PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(!carries_now(w.world, id, c.server))))},
       {&kDiskFull, PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(w.is_full(id))))},
       {&kKeepDisks,
@@ -90,10 +110,7 @@ inline void add_cluster_checks(KindChecks& checks) {
       {&kFewReached, PAXO_CHECK_THAT(widest_reach(w, c.server, false) == c.count)},
       {&kFewLinked, PAXO_CHECK_THAT(widest_reach(w, c.server, true) == c.count)},
 
-      {&kWasLeader,
-       PAXO_CHECK_THAT(!w.is_up(c.server) &&
-                       w.record.ever(c.server, w.event - std::min<uint64_t>(w.event, kMaxServers), w.event,
-                                     PAXO_STATE(s.facts.leads && s.status == ServerStatus::up)))},
+      {&kWasLeader, was_leader},
       {&kKeepsQuorum, PAXO_CHECK_THAT(w.facts(c.server).leads && w.can_accept(c.server, w.peers(c.server)))},
       {&kLosesQuorum, PAXO_CHECK_THAT(w.facts(c.server).leads && !w.can_accept(c.server, w.peers(c.server)))},
       {&kReaches, PAXO_CHECK_THAT(c.servers == (w.listeners(c.server) & w.other_members(c.server)))},
@@ -110,7 +127,8 @@ inline void add_cluster_checks(KindChecks& checks) {
       {&kFollowIt, PAXO_CHECK_THAT(w.all(
                        c.servers, PAXO_SERVER(w.follows(id, c.server) && contains(w.peers(c.server), id))))},
       {&kDoNotFollow,
-       PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(!w.follows(id, c.server) || w.facts(id).runs == 0)))},
+       PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(!w.follows(id, c.server) || w.facts(id).runs == 0 ||
+                                                    has_given_up_on(w, id, c.server))))},
       {&kNoLeaderDecides, PAXO_CHECK_THAT(w.deciders() == 0)},
       {&kLinksAllowMajority,
        PAXO_CHECK_THAT(links_allow_quorum(w, c) &&
@@ -204,6 +222,10 @@ inline void add_election_checks(KindChecks& checks) {
        PAXO_CHECK_THAT(!w.all(c.servers, PAXO_SERVER(is_equal(w.facts(id).promised, c.epoch))))},
       {&kStandsFor, PAXO_CHECK_THAT(w.facts(c.server).promised.number == c.count &&
                                     w.facts(c.server).promised.owner == c.server)},
+      {&kTooFewPreVotes, PAXO_CHECK_THAT(w.facts(c.server).promised.number < c.epoch.number &&
+                                         !w.can_elect(c.server, pre_votes(w, c.server)))},
+      {&kOutbidsPromise, PAXO_CHECK_THAT(w.before(c.server).facts.promised == c.epoch &&
+                                         w.now(c.server).aims.stands > c.epoch)},
       {&kOwnSupport, PAXO_CHECK_THAT(w.supporters(c.server, c.epoch) == c.servers)},
       {&kOwnPreVote, PAXO_CHECK_THAT(pre_votes(w, c.server) == c.servers)},
       {&kSupportOf,
@@ -236,6 +258,8 @@ inline void add_election_checks(KindChecks& checks) {
                                                          w.before(c.server).log->facts().length)))},
       {&kAdoptsSomeLog, PAXO_CHECK_THAT(w.facts(c.server).leads && !w.before(c.server).facts.leads)},
       {&kKeepsOwnLog, PAXO_CHECK_THAT(continues_log(w, c.server, c.server))},
+      {&kFindsEmptyLogs, PAXO_CHECK_THAT(w.all(w.supporters(c.server, w.facts(c.server).leads),
+                                               PAXO_SERVER(w.before(id).log->facts().length == 0)))},
       {&kAdoptsLog, PAXO_CHECK_THAT(continues_log(w, c.server, c.other))},
       {&kOwnLogIsLonger, has_longer_log},
       {&kLogIsLonger, has_longer_log},
@@ -291,6 +315,22 @@ inline bool is_in_leaders_log(const Witness& w, const StoryClaim& c) {
   return w.has(c.server, c.index, c.entry) || w.is_decided(c.index, c.entry, w.event) ||
          led_with(w, c.server,
                   [&](const Durable<Command>& log) { return Witness::is_entry(log.at(c.index), c.entry); });
+}
+
+/// Returns whether the claim's server has its entry, but has taken over with a supporter's log that ended
+/// earlier.
+inline bool is_appended_anew(const Witness& w, const StoryClaim& c) {
+  const Epoch& epoch = w.facts(c.server).leads;
+  if (!epoch || !w.has(c.server, c.index, c.entry)) return false;
+  uint64_t before = w.event;
+  while (before > 0 && w.record.at(c.server, before).facts.leads == epoch) --before;
+  return w.where([&](ServerId id) {
+    const Durable<Command>&old = *w.record.at(id, before).log, &log = *w.now(c.server).log;
+    const LogIndex length = old.facts().length;
+    return contains(w.supporters(c.server, epoch), id) && length < c.index &&
+           (length <= std::max(old.facts().gone, log.facts().gone) ||
+            old.identity(length) == log.identity(length));
+  }) != 0;
 }
 
 /// Returns whether the claim's server leads, and has no entry of its own term.
@@ -397,6 +437,7 @@ inline void add_entry_checks(KindChecks& checks) {
       {&kLeadersLog, PAXO_CHECK_THAT(led_with(w, c.server, [](const Durable<Command>&) { return true; }))},
       {&kHasInstead, is_in_leaders_log},
       {&kHasRetryInstead, is_in_leaders_log},
+      {&kAppendedAnew, is_appended_anew},
       {&kLacksIt, PAXO_CHECK_THAT(!w.has(c.server, c.index, c.entry))},
       {&kNeverDecided,
        PAXO_CHECK_THAT(c.entry.request == 0 ? !w.is_decided(c.index, c.entry, w.event) || c.which[0] != 0
@@ -586,6 +627,7 @@ inline bool answers_a_write(World world, int rounds) {
       (void)world.perform({.kind = ActionKind::propose, .a = id, .text = "probe=1"});
     const TimeUs until_us = world.now_us() + 3 * world.config().election_timeout_us;
     while (world.next_event_us() >= 0 && world.next_event_us() <= until_us) world.step();
+    world.advance_to(until_us);
     for (uint64_t at = known + 1; at <= world.history().length(); ++at)
       if (const HistoryEvent& one = world.history().at(at);
           one.command.label() == "probe=1" &&

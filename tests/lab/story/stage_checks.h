@@ -209,7 +209,9 @@ inline bool fits_history(const Witness& w, const StoryClaim& c) {
     case Stage::leader_established:
       return w.before(c.server).facts.leads != c.epoch && w.facts(c.server).leads == c.epoch;
     case Stage::stepped_down:
-      return c.milestone->as<StepDownDetail>().has_led == static_cast<bool>(w.before(c.server).facts.leads);
+      return c.milestone->as<StepDownDetail>().has_led == static_cast<bool>(w.before(c.server).facts.leads) &&
+             (w.before(c.server).facts.leads ||
+              !w.record.ever(c.server, w.event, UINT64_MAX, PAXO_STATE(s.facts.leads == c.epoch)));
     case Stage::elections_repeat:
       return keep_trying(w, c);
     case Stage::caught_up:
@@ -218,6 +220,10 @@ inline bool fits_history(const Witness& w, const StoryClaim& c) {
     case Stage::entry_stuck:
       return !w.is_decided(c.index, c.entry, w.record.next_action(w.event)) ||
              w.where(PAXO_SERVER(w.takeovers(id, w.event) > 0)) != 0;
+    case Stage::entry_kept:
+      return (w.supporters(c.server, w.facts(c.server).leads) &
+              w.where(PAXO_SERVER(w.record.ever(
+                  id, 0, w.event - 1, PAXO_STATE(Witness::is_entry(s.log->at(c.index), c.entry)))))) != 0;
     case Stage::entry_overwritten:
       return have_lost(w, c) &&
              c.milestone->as<LossDetail>().is_replaced == (w.now(c.server).log->identity(c.index) != 0);
@@ -229,9 +235,67 @@ inline bool fits_history(const Witness& w, const StoryClaim& c) {
       return w.awaits(c.server, c.entry) && !w.has(c.server, c.index, c.entry);
     case Stage::future_retried:
       return w.future(c.server, c.entry) != nullptr && w.future(c.server, c.entry)->again > 0;
-    default:
-      return true;
+    case Stage::action:
+    case Stage::remark:
+    case Stage::violation:
+    case Stage::late_arrival:
+    case Stage::leader_missed:
+    case Stage::quorum_lost:
+    case Stage::leader_disconnected:
+    case Stage::ballots_raised:
+    case Stage::polled:
+    case Stage::campaign:
+    case Stage::rival_campaigns:
+    case Stage::leader_announced:
+    case Stage::followers_synchronized:
+    case Stage::first_decision:
+    case Stage::leaders_repeat:
+    case Stage::proposed:
+    case Stage::appended:
+    case Stage::entry_left_out:
+    case Stage::chosen:
+    case Stage::decided:
+    case Stage::decided_everywhere:
+    case Stage::client_served:
+    case Stage::read_answered:
+    case Stage::client_timed_out:
+    case Stage::client_answered:
+    case Stage::entry_displaced:
+    case Stage::future_resolved:
+    case Stage::future_cancelled:
+    case Stage::future_lost:
+    case Stage::mark_replicated:
+    case Stage::shadow_cleaned:
+    case Stage::learners_added:
+    case Stage::change_appended:
+    case Stage::change_chosen:
+    case Stage::configuration_begun:
+    case Stage::configuration_committed:
+    case Stage::fetch_started:
+    case Stage::joined:
+    case Stage::change_unheard:
+    case Stage::change_abandoned:
+    case Stage::change_learned:
+    case Stage::rest:
+      return true;  // Their headlines speak of one instant only.
+    case Stage::ballot_started:
+    case Stage::ballot_promised:
+    case Stage::ballot_refused:
+    case Stage::ballot_stuck:
+    case Stage::value_picked:
+    case Stage::value_chosen:
+    case Stage::value_learned:
+    case Stage::proposal_ended:
+    case Stage::ballots_repeat:
+    case Stage::query_started:
+    case Stage::store_started:
+    case Stage::value_stored:
+    case Stage::operation_stuck:
+    case Stage::operation_unanswered:
+    case Stage::operation_ended:
+      break;  // These have no StageText.
   }
+  return false;
 }
 
 }  // namespace paxoscope::story_test

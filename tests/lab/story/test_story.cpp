@@ -64,6 +64,32 @@ Lines lines_of(const ToldStory& story) {
   return lines;
 }
 
+/// Tells the story of three servers, of which A leads at first. Each step is a time and an action.
+Lines scripted_story(const char* protocol, uint64_t seed,
+                     std::initializer_list<std::pair<int, const char*>> steps) {
+  std::string toml = concat("title = \"t\"\nprotocols = [\"", protocol,
+                            "\"]\nduration = \"5s\"\n[cluster]\nservers = 3\nfirst_leader = \"A\"\n");
+  for (const auto& [time_ms, action] : steps)
+    toml += concat("[[step]]\nat = \"", time_ms, "ms\"\ndo = \"", action, "\"\n");
+  return StoryReader(required(Run::create(required(load_scenario(toml, "test")), {protocol, seed, {}})))
+      .read_to_rest();
+}
+
+TEST_CASE("story: a request that the new leader appends anew has not survived") {
+  const char* anew = "log with which B took over lacked x=1, but B has appended it anew at index 1.";
+  check_tells(
+      scripted_story("vr", 26,
+                     {{400, "crash A"}, {405, "restart A"}, {555, "cut A>C,A>B"}, {560, "propose B x=1"}}),
+      {"A's links to B and C are cut in that direction.", anew,
+       concat("x=1 is deleted at A. The ", anew).c_str()});
+}
+
+TEST_CASE("story: a server that outbids the ballot that it has promised is said to") {
+  check_tells(
+      scripted_story("omnipaxos", 3, {{400, "pause A"}}),
+      {"C had promised ballot 2·B, but its own is higher.", "C takes over, and finds no entry to adopt."});
+}
+
 TEST_CASE("story: crashing the leader leads to rest in a few steps, beyond the scenario's end") {
   for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
     CAPTURE(std::string(protocol));

@@ -27,6 +27,7 @@ inline constexpr ClaimKind kSparesStart{"servers {set} start as spares"};
 inline constexpr ClaimKind kDown{"{set} {is|are} down"};
 inline constexpr ClaimKind kPaused{"{set} {is|are} paused"};
 inline constexpr ClaimKind kLinksCut{"{s}'s {link|links} to {set} {is|are} cut"};
+inline constexpr ClaimKind kLinksCutOneWay{"{s}'s {link|links} to {set} {is|are} cut in that direction"};
 inline constexpr ClaimKind kCannotHear{"{s} cannot hear {set}"};
 inline constexpr ClaimKind kDiskFull{"{set} {has a full disk|have full disks}"};
 inline constexpr ClaimKind kKeepDisks{"each has only what is on its disk"};
@@ -83,8 +84,8 @@ inline constexpr ClaimKind kNotToldOfEpoch{"no message has told {it|them} of {ep
 
 // --- Elections
 
-inline constexpr ClaimKind kHeardNobody{"{s} heard no other server", belief};
-inline constexpr ClaimKind kHeardOnly{"{s} heard only {set}", belief};
+inline constexpr ClaimKind kHeardNobody{"{s} heard no reply", belief};
+inline constexpr ClaimKind kHeardOnly{"{s} heard {a reply|replies} only from {set}", belief};
 inline constexpr ClaimKind kLeftConfiguration{
     "{set} {has|have} left its configuration, which it does not know"};
 inline constexpr ClaimKind kLinksReachQuorum{
@@ -92,8 +93,10 @@ inline constexpr ClaimKind kLinksReachQuorum{
 inline constexpr ClaimKind kRoundEnds{"this round is about to end"};
 inline constexpr ClaimKind kHasHigherBallot{
     "{o} has the higher ballot {b}, but that did not count in {s}'s round"};
+inline constexpr ClaimKind kOutbidsPromise{"{s} had promised ballot {b}, but its own is higher"};
 inline constexpr ClaimKind kDifferentEpochs{"they stand in different {epoch}s"};
 inline constexpr ClaimKind kStandsFor{"{s} for {epoch} {n}"};
+inline constexpr ClaimKind kTooFewPreVotes{"{s} gets too few pre-votes for {epoch} {b}"};
 inline constexpr ClaimKind kOwnSupport{"it has only its own {promise}"};
 inline constexpr ClaimKind kOwnPreVote{"it has only its own pre-vote"};
 inline constexpr ClaimKind kSupportOf{"{that|those} of {set}"};
@@ -112,6 +115,7 @@ inline constexpr ClaimKind kToldBy{"from {o}"};
 inline constexpr ClaimKind kSameLogs{"the {n} logs that it has compared are the same"};
 inline constexpr ClaimKind kAdoptsSomeLog{"adopts a log"};
 inline constexpr ClaimKind kKeepsOwnLog{"keeps its own log"};
+inline constexpr ClaimKind kFindsEmptyLogs{"finds no entry to adopt"};
 inline constexpr ClaimKind kAdoptsLog{"adopts {o}'s log"};
 inline constexpr ClaimKind kOwnLogIsLonger{"its own is longer"};  ///< Than {o}'s, as for the next.
 inline constexpr ClaimKind kLogIsLonger{"{s}'s is longer"};
@@ -136,6 +140,8 @@ inline constexpr ClaimKind kNewLeadersLog{"the new {leader}'s log"};
 inline constexpr ClaimKind kLeadersLog{"the log of the {leader}, {s},"};
 inline constexpr ClaimKind kHasInstead{"has {e} at index {i} instead"};
 inline constexpr ClaimKind kHasRetryInstead{"has another attempt of {e} at index {i} instead"};
+inline constexpr ClaimKind kAppendedAnew{
+    "the log with which {s} took over lacked {e}, but {s} has appended it anew at index {i}"};
 inline constexpr ClaimKind kLacksIt{"does not have it"};
 inline constexpr ClaimKind kNeverDecided{"that is safe, because {e} was never {final}"};
 inline constexpr ClaimKind kCopyNeverDecided{"that is safe, because this copy of {e} was never {final}"};

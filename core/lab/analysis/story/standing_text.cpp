@@ -267,12 +267,14 @@ Sentences why_unreached(const World& world, ServerId from, ServerSet& servers) {
   using namespace claims;
   const auto obstacle_of = [&](const World::Host& host) -> const ClaimKind* {
     if (host.status != ServerStatus::up) return host.status == ServerStatus::down ? &kDown : &kPaused;
-    if (host.id != from && !link_works(world, from, host.id, Flapping::as_now)) return &kLinksCut;
-    if (host.id != from && !link_works(world, host.id, from, Flapping::as_now)) return &kCannotHear;
+    const bool is_heard = host.id == from || link_works(world, host.id, from, Flapping::as_now);
+    if (host.id != from && !link_works(world, from, host.id, Flapping::as_now))
+      return is_heard ? &kLinksCutOneWay : &kLinksCut;
+    if (!is_heard) return &kCannotHear;
     return host.disk.state() == DiskState::full ? &kDiskFull : nullptr;
   };
   Sentences said;
-  for (const ClaimKind* kind : {&kDown, &kPaused, &kLinksCut, &kCannotHear, &kDiskFull}) {
+  for (const ClaimKind* kind : {&kDown, &kPaused, &kLinksCut, &kLinksCutOneWay, &kCannotHear, &kDiskFull}) {
     ServerSet found = 0;
     for (const ServerId id : servers_in(servers))
       if (world.host(id) != nullptr && obstacle_of(*world.host(id)) == kind) found |= server_bit(id);

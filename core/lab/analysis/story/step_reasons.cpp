@@ -7,6 +7,7 @@
 #include "analysis/story/repair_text.h"
 #include "analysis/story/request_text.h"
 #include "analysis/story/standing_text.h"
+#include "view/named_text.h"
 #include "world/describe_names.h"
 
 namespace paxoscope {
@@ -39,6 +40,8 @@ class ReasonWriter {
     using namespace claims;
     if (milestone_.find<RequestDetail>() != nullptr) return request_headline(milestone_);
     if (const ClaimKind* fault = plural_fault(milestone_)) say(*fault);
+    if (milestone_.stage == Stage::campaign_failed && milestone_.as<DefeatDetail>().is_poll)
+      say(kTooFewPreVotes);
     if (milestone_.stage == Stage::caught_up && holders_of_leftovers() != 0) say(kFollowNow);
     if (milestone_.stage == Stage::entry_overwritten && has_other_copy())
       say(milestone_.as<LossDetail>().is_replaced ? kCopyOverwritten : kCopyDeleted);
@@ -69,6 +72,12 @@ class ReasonWriter {
         break;
       case Stage::caught_up:
         caught_up();
+        break;
+      case Stage::decided:
+        // The stage's reason speaks of the leader, but one with a slow disk decides after its followers.
+        if (world_ != nullptr && moment_.story.catalogue().log_order != LogOrder::per_index &&
+            !facts_.server(milestone_.server).facts.leads)
+          said_.quote(claims::kReport, first_sentence_of(moment_.event.reasons));
         break;
       case Stage::future_lost:
         future_lost();
@@ -186,6 +195,13 @@ class ReasonWriter {
   /// now.
   void uncounted_ballot() {
     if (!facts_.describe(milestone_.server).election) return;
+    // A Prepare can get a promise from a server that has not elected its sender.
+    const ServerFacts before = moment_.story.run().facts_at(milestone_.event - 1)->server(milestone_.server);
+    if (const Epoch& promised = before.facts.promised;
+        milestone_.epoch.owner == before.id && promised.owner != before.id &&
+        promised.configuration == milestone_.epoch.configuration && before.aims.follows &&
+        promised > before.aims.follows)
+      said_.say(claims::kOutbidsPromise, {.server = before.id, .epoch = promised});
     Epoch highest = milestone_.epoch;
     for (const ServerId id : servers_in(facts_.servers()))
       if (const Epoch own = facts_.server(id).aims.stands; own.configuration == highest.configuration)
@@ -373,6 +389,12 @@ class ReasonWriter {
     const auto& loss = milestone_.as<LossDetail>();
     const ServerId id = milestone_.server, owner = facts_.server(id).facts.promised.owner;
     const ClaimValues at_leader{.server = owner != 0 ? owner : id, .index = loss.index};
+    if (world_ != nullptr && !loss.is_replaced && loss.name.request != 0 &&
+        facts_.server(at_leader.server).facts.leads &&
+        facts_.entry(at_leader.server, loss.index) == loss.name) {
+      said_.say(kAppendedAnew, at_leader).about(loss.name);
+      return;
+    }
     said_.say(at_leader.server == id ? kNewLeadersLog : kLeadersLog, at_leader);
     if (is_replaced_by_retry())
       said_.add(Join::space, kHasRetryInstead, at_leader).about(facts_.entry(id, loss.index));

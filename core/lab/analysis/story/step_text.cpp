@@ -73,7 +73,9 @@ struct StageReader {
     said.add(Join::and_clause,
              donor == 0        ? kAdoptsSomeLog
              : donor == leader ? kKeepsOwnLog
-                               : kAdoptsLog,
+             : std::all_of(logs.begin(), logs.end(), [](const ComparedLog& log) { return log.length == 0; })
+                 ? kFindsEmptyLogs
+                 : kAdoptsLog,
              {leader, donor});
     ServerId longer = 0;
     for (const ComparedLog& log : logs)
@@ -91,6 +93,13 @@ const StageText& text_of(const SubjectCatalogue& catalogue, const Milestone& mil
 }
 
 Sentences headline_of(const StepMoment& moment, const StageReader& reader, const StageText& text) {
+  // A new leader appends the requests that have waited for it in the very event in which it takes over.
+  if (const Milestone& one = reader.milestone; one.stage == Stage::entry_kept && !reader.logs.empty() &&
+                                               moment.story.catalogue().log_order != LogOrder::per_index &&
+                                               one.index() > reader.logs.front().length)
+    return Sentences()
+        .say(claims::kAppendedAnew, {.server = one.server, .index = one.index()})
+        .about(one.entry());
   Sentences particular = particular_headline(moment, reader.milestone);
   return particular.empty() ? reader.headline(text.headline) : particular;
 }
