@@ -234,12 +234,18 @@ TEST_CASE("story: random users reach rest, miss nothing, and read only what is t
   const auto [first, last] = seed_range(effort(10'000, 300, 100));
   for (uint64_t seed = first; seed <= last; ++seed) play_random_user(seed, stages);
   if (std::getenv("PAXOSCOPE_SEEDS") != nullptr) return;
-  // The deep run meets every stage but a script's remark and a violation. A sample misses a few rare ones.
-  // The stages without a leader have a test of their own.
-  for (Stage stage = Stage::ballot_started; stage <= Stage::operation_ended;
-       stage = Stage(static_cast<int>(stage) + 1))
-    stages.insert(stage);
-  CHECK(stages.size() + effort(2, 10, 10) >= static_cast<size_t>(Stage::rest) + 1);
+  // Users write no script and violate no invariant. The stages without a leader have a test of their own.
+  std::set<Stage> excused = {Stage::remark, Stage::violation};
+  // A sample misses these rare ones.
+  if (effort(1, 0, 0) == 0)
+    excused.insert(
+        {Stage::entry_kept, Stage::future_overwritten, Stage::change_abandoned, Stage::change_learned});
+  for (int number = 0; number <= static_cast<int>(Stage::rest); ++number) {
+    const auto stage = static_cast<Stage>(number);
+    if (excused.contains(stage) || (stage >= Stage::ballot_started && stage <= Stage::operation_ended))
+      continue;
+    CHECK_MESSAGE(stages.contains(stage), "no user has met stage ", number);
+  }
 }
 
 }  // namespace paxoscope::story_test
