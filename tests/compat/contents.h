@@ -118,6 +118,7 @@ inline std::string contents_of_sides(const Run& run) {
     text += contents_of_side(*side);
     for (const ServerView& server : side->observe({1, 16}).servers) {
       std::vector<std::string> labels;
+      labels.reserve(server.cells.size());
       for (const LogCell& cell : server.cells) labels.push_back(cell.label);
       text += row("log", server.id, labels);
     }

@@ -23,12 +23,12 @@ ballots::Plan plan_initial_acceptors(const WorldConfig& config) {
       ballots::fill_quorum(quorum, proposal.supporters & preferred, slot.quorums.read);
     // A proposer that is also an acceptor always promises and accepts its own ballot.
     plan.ballots.push_back({proposal.ballot, first_of(quorum & proposal.accepters), quorum, {proposal}});
-    append_item(story, "; ", ballots::typed_names(config, proposal.accepters),
+    append_item(story, "; ", ballots::acceptor_names(config, proposal.accepters),
                 count_of(proposal.accepters) == 1 ? " accepts (" : " accept (", proposal.ballot, ", ",
                 proposal.value, ")");
     if (used != 0)
       story += concat(count_of(quorum) == 1 ? " after a promise from " : " after promises from ",
-                      ballots::typed_names(config, quorum));
+                      ballots::acceptor_names(config, quorum));
     used |= proposal.accepters;
   }
   if (story.empty() && plan.verdict.kind == LogVerdict::Kind::possible)

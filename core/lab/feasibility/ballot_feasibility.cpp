@@ -174,7 +174,7 @@ class BackwardSearch {
 /// Returns "A and B accepted (3, x)", or for a log "A and B accepted an entry in ballot 3".
 std::string acceptance_text(const WorldConfig& config, const Slot& slot, ServerId holder) {
   const Acceptor& acceptor = slot.acceptors[holder];
-  const std::string names = typed_names(config, slot.holders(acceptor.accepted));
+  const std::string names = acceptor_names(config, slot.holders(acceptor.accepted));
   return slot.index != 0 ? concat(names, " accepted an entry in ballot ", acceptor.accepted)
                          : concat(names, " accepted (", acceptor.accepted, ", ", acceptor.value, ")");
 }
@@ -243,7 +243,7 @@ SlotHistory explain_slot(const WorldConfig& config, const Slot& slot, int64_t& s
     for (const ServerId other : servers_in(slot.holders(own.accepted)))
       if (slot.acceptors[other].value != own.value)
         return violation(slot, other, "One value per ballot",
-                         concat(typed_names(config, server_bit(id) | server_bit(other)),
+                         concat(acceptor_names(config, server_bit(id) | server_bit(other)),
                                 " accepted different values in ballot ", own.accepted));
   }
   for (const ServerId id : servers_in(holders)) {
@@ -260,7 +260,7 @@ SlotHistory explain_slot(const WorldConfig& config, const Slot& slot, int64_t& s
       return violation(slot, id, "Phase 1",
                        concat(acceptance_text(config, slot, id), ", which needed ", slot.quorums.read,
                               slot.quorums.read == 1 ? " promise, but " : " promises, but ",
-                              promisers != 0 ? "only " : "no acceptor", typed_names(config, promisers),
+                              promisers != 0 ? "only " : "no acceptor", acceptor_names(config, promisers),
                               " can have promised that ballot"),
                        false);
   }
@@ -279,7 +279,7 @@ SlotHistory explain_slot(const WorldConfig& config, const Slot& slot, int64_t& s
     if (id == first_of(slot.holders(slot.acceptors[id].accepted)))
       facts.push_back(acceptance_text(config, slot, id));
   if (const ServerSet promisers = slot.may_promise(ballot); promisers != slot.members)
-    facts.push_back(concat("only ", typed_names(config, promisers), " can have promised ballot ", ballot));
+    facts.push_back(concat("only ", acceptor_names(config, promisers), " can have promised ballot ", ballot));
   return violation(
       slot, culprit, "Value selection",
       concat(acceptance_text(config, slot, culprit), ", but every quorum of promises would have made ballot ",
@@ -292,7 +292,7 @@ void fill_quorum(ServerSet& quorum, ServerSet from, uint32_t size) {
     if (count_of(quorum) < size) quorum |= server_bit(id);
 }
 
-std::string typed_names(const WorldConfig& config, ServerSet servers) {
+std::string acceptor_names(const WorldConfig& config, ServerSet servers) {
   std::vector<std::string> names;
   for (const ServerId id : servers_in(servers)) names.push_back(display_name(config, id));
   return list_in_words(names);

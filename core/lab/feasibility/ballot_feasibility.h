@@ -81,6 +81,6 @@ SlotHistory explain_slot(const WorldConfig& config, const Slot& slot, int64_t& s
 /// Adds members of `from` to `quorum` until it has `size`.
 void fill_quorum(ServerSet& quorum, ServerSet from, uint32_t size);
 /// Returns "A", "A and B" or "A, B and C", with the names that were typed.
-std::string typed_names(const WorldConfig& config, ServerSet servers);
+std::string acceptor_names(const WorldConfig& config, ServerSet servers);
 
 }  // namespace paxoscope::ballots

@@ -77,7 +77,7 @@ class LogPlanner {
       }
       if (barred == 0) continue;
       allowed &= ~barred;
-      append_item(reasons, ", and ", typed_names(config_, barred), " at index ", slot.index);
+      append_item(reasons, ", and ", acceptor_names(config_, barred), " at index ", slot.index);
       if (count_of(allowed) < empty_.quorums.read)
         return {LogVerdict::Kind::impossible, holder,
                 concat("Value selection: one promise covers all slots, so the leader of ballot ",
@@ -206,10 +206,10 @@ class LogPlanner {
       const PlannedBallot& ballot = plan_.ballots[i];
       const char* proposer = i == 0 ? "Some proposer that is not an acceptor" : "another";
       append_item(story, "; ",
-                  ballot.leader == 0 ? proposer : typed_names(config_, server_bit(ballot.leader)),
+                  ballot.leader == 0 ? proposer : acceptor_names(config_, server_bit(ballot.leader)),
                   " leads ballot ", ballot.number,
                   count_of(ballot.quorum) == 1 ? " with a promise from " : " with promises from ",
-                  typed_names(config_, ballot.quorum));
+                  acceptor_names(config_, ballot.quorum));
       if (ballot.leader != 0 && ballot.kept < ballot.proposals.size())
         story += concat(", but crashes before it has persisted ", ballot.kept == 0 ? "its" : "its last",
                         " proposals");
