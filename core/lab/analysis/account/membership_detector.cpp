@@ -118,10 +118,16 @@ void MembershipDetector::observe_latecomers(const ClusterChange& change, Milesto
     const ServerFacts* server = change.running(id);
     // A slow disk stores the news in a later event.
     if (const std::optional<MessageFacts>& news = change.step.delivered;
-        news && news->to == id && !news->type.empty())
-      if (const ServerFacts sender = change.facts().server(news->from);
-          knows_of(change.facts(), sender, newest_.id))
-        informants_[id] = sender.id;
+        news && news->to == id && !news->type.empty()) {
+      if (knows_of(change.facts(), change.facts().server(news->from), newest_.id)) {
+        informants_[id] = news->from;
+      } else if (server != nullptr && knows_of(change.facts(), *server, newest_.id)) {
+        // It has decided the change itself, so nobody has told it.
+        distant_ &= ~server_bit(id);
+        unheard_ &= ~server_bit(id);
+        continue;
+      }
+    }
     if (server == nullptr || !informants_.contains(id) || !knows_of(change.facts(), *server, newest_.id))
       continue;
     distant_ &= ~server_bit(id);
