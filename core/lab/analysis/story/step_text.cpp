@@ -158,6 +158,16 @@ StepClaims claims_of_rest(const StepMoment& moment, const Milestone& rest, const
     else
       entry.is_displaced = true;
   }
+  // A server that has compacted an entry still knows that it is decided.
+  LogIndex compacted = 0;
+  for (const ServerId id : servers_in(facts.servers()))
+    if (const ServerFacts server = facts.server(id); server.is_running)
+      compacted = std::max(compacted, server.disk.gone);
+  for (WaitingEntry& entry : standing.waiting)
+    if (entry.holders != 0 && entry.decided_at == entry.index && entry.index <= compacted)
+      entry.is_decided = true;
+  std::erase_if(standing.waiting,
+                [](const WaitingEntry& entry) { return entry.is_decided && entry.proposer == 0; });
   const bool wants_rule = needs_stall_rule(standing, rest);
   const bool has_rule =
       wants_rule && setting.progress != nullptr && !setting.progress->diagnosis.causes.empty();
