@@ -311,6 +311,12 @@ bool led_with(const Witness& w, ServerId id, const Predicate& holds) {
   return w.record.ever(id, 0, w.event, PAXO_STATE(s.facts.leads && holds(*s.log)));
 }
 
+/// Unlike Witness::is_decided(), this tells a configuration entry from a no-op.
+inline bool is_other_decided(const Witness& w, const StoryClaim& c) {
+  return w.where(PAXO_SERVER(w.facts(id).decided >= c.index && w.now(id).log->at(c.index) != nullptr &&
+                             !w.has(id, c.index, c.entry))) != 0;
+}
+
 inline bool is_in_leaders_log(const Witness& w, const StoryClaim& c) {
   return w.has(c.server, c.index, c.entry) || w.is_decided(c.index, c.entry, w.event) ||
          led_with(w, c.server,
@@ -435,13 +441,14 @@ inline void add_entry_checks(KindChecks& checks) {
       {&kNewLeadersLog,
        PAXO_CHECK_THAT(w.where(PAXO_SERVER(w.takeovers(id, 0) > w.takeovers(id, w.event))) != 0)},
       {&kLeadersLog, PAXO_CHECK_THAT(led_with(w, c.server, [](const Durable<Command>&) { return true; }))},
+      {&kServersLog, PAXO_CHECK_THAT(w.now(c.server).log->facts().length >= c.index)},
       {&kHasInstead, is_in_leaders_log},
       {&kHasRetryInstead, is_in_leaders_log},
       {&kAppendedAnew, is_appended_anew},
       {&kLacksIt, PAXO_CHECK_THAT(!w.has(c.server, c.index, c.entry))},
-      {&kNeverDecided,
-       PAXO_CHECK_THAT(c.entry.request == 0 ? !w.is_decided(c.index, c.entry, w.event) || c.which[0] != 0
-                                            : w.decided_indexes(c.entry, w.event).empty())},
+      {&kNeverDecided, PAXO_CHECK_THAT(c.entry.request == 0 ? !w.is_decided(c.index, c.entry, w.event) ||
+                                                                  c.which[0] != 0 || is_other_decided(w, c)
+                                                            : w.decided_indexes(c.entry, w.event).empty())},
       {&kCopyNeverDecided, PAXO_CHECK_THAT(!w.is_decided(c.index, c.entry, w.event))},
       {&kInNoLogThere, PAXO_CHECK_THAT(c.entry.identity == 0 || w.holders(c) == 0)},
       {&kOnlyHolders,

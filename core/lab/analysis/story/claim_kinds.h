@@ -138,6 +138,7 @@ inline constexpr ClaimKind kCopyDeleted{"a copy of {e} is deleted at {set}"};
 inline constexpr ClaimKind kLostInCrash{"{s} loses {e}, which is not on its disk"};
 inline constexpr ClaimKind kNewLeadersLog{"the new {leader}'s log"};
 inline constexpr ClaimKind kLeadersLog{"the log of the {leader}, {s},"};
+inline constexpr ClaimKind kServersLog{"{s}'s log"};
 inline constexpr ClaimKind kHasInstead{"has {e} at index {i} instead"};
 inline constexpr ClaimKind kHasRetryInstead{"has another attempt of {e} at index {i} instead"};
 inline constexpr ClaimKind kAppendedAnew{

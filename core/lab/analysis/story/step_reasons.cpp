@@ -388,14 +388,17 @@ class ReasonWriter {
     using namespace claims;
     const auto& loss = milestone_.as<LossDetail>();
     const ServerId id = milestone_.server, owner = facts_.server(id).facts.promised.owner;
-    const ClaimValues at_leader{.server = owner != 0 ? owner : id, .index = loss.index};
+    // An old leader can append at an index that is long decided, while the others have no leader.
+    const bool lacks_leader = milestone_.stage == Stage::entry_displaced &&
+                              (owner == 0 || !facts_.server(owner).facts.leads) && world_ != nullptr;
+    const ClaimValues at_leader{.server = owner != 0 && !lacks_leader ? owner : id, .index = loss.index};
     if (world_ != nullptr && !loss.is_replaced && loss.name.request != 0 &&
         facts_.server(at_leader.server).facts.leads &&
         facts_.entry(at_leader.server, loss.index) == loss.name) {
       said_.say(kAppendedAnew, at_leader).about(loss.name);
       return;
     }
-    said_.say(at_leader.server == id ? kNewLeadersLog : kLeadersLog, at_leader);
+    said_.say(lacks_leader ? kServersLog : at_leader.server == id ? kNewLeadersLog : kLeadersLog, at_leader);
     if (is_replaced_by_retry())
       said_.add(Join::space, kHasRetryInstead, at_leader).about(facts_.entry(id, loss.index));
     else if (facts_.identity(id, loss.index) != 0)
