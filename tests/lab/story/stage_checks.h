@@ -218,7 +218,9 @@ inline bool fits_history(const Witness& w, const StoryClaim& c) {
       return w.all(c.servers,
                    PAXO_SERVER(w.follows(id, c.other) && w.agree(server_bit(id), w.facts(id).decided)));
     case Stage::entry_stuck:
+      // Once it has stepped down, a later leader may decide a new attempt at the same index.
       return !w.is_decided(c.index, c.entry, w.record.next_action(w.event)) ||
+             w.record.at(c.server, w.record.decisions.at(c.index).event).facts.leads != c.epoch ||
              w.where(PAXO_SERVER(w.takeovers(id, w.event) > 0)) != 0;
     case Stage::entry_kept:
       return (w.supporters(c.server, w.facts(c.server).leads) &
