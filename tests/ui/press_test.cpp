@@ -165,11 +165,12 @@ TEST_CASE("proposing takes a typed command") {
   CHECK(item_named(driven.app.semantics(), "Command to propose") == nullptr);
 }
 
-TEST_CASE("a typed command that only looks like an operation is not proposed") {
+TEST_CASE("a typed command that only looks like an operation, or is too long, is not proposed") {
   Driven driven;
   driven.press("Server C", 1);
   driven.press("Propose\xe2\x80\xa6");
-  ImGui::GetIO().AddInputCharactersUTF8("q = 42");
+  SUBCASE("with blanks") { ImGui::GetIO().AddInputCharactersUTF8("q = 42"); }
+  SUBCASE("of 24 bytes") { ImGui::GetIO().AddInputCharactersUTF8("q=1234567890123456789012"); }
   driven.settle();
   ImGui::GetIO().AddKeyEvent(ImGuiKey_Enter, true);
   driven.app.frame(driven.now += 0.02);

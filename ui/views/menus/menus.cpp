@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "engine/file/typed_command.h"
+#include "replica/command.h"
 #include "ui/kit/field_window.h"
 #include "ui/kit/fonts.h"
 #include "ui/kit/widgets.h"
@@ -54,10 +55,14 @@ void close(Context& context) { context.selection.menu = {}; }
 /// A field for a command such as "x=1", and what proposes it.
 void draw_propose(Context& context, ServerId id) {
   MenuPlace& kept = place(context.memory);
-  const auto is_clear = [&] { return check_typed_command(kept.words, context.frame.observation.decides_one_value).has_value(); };
+  // The simulator would cut a longer command, and so propose another value.
+  const auto fits = [&] { return std::string_view(kept.words).size() <= ShortText::kMax; };
+  const auto is_clear = [&] { return fits() && check_typed_command(kept.words, context.frame.observation.decides_one_value).has_value(); };
+  const std::string hint = !fits()      ? concat("Too long: use at most ", ShortText::kMax, " bytes")
+                           : is_clear() ? "Enter to propose, Esc to cancel"
+                                        : "Write it like x=1, x+=a, get x or del x";
   const int answer = text_card(context, kept.at, concat("Propose at ", server_name(context.frame.observation, id)),
-                               is_clear() ? "Enter to propose, Esc to cancel" : "Write it like x=1, x+=a, get x or del x",
-                               "Command to propose", kept.words, sizeof kept.words, kept.fresh);
+                               hint.c_str(), "Command to propose", kept.words, sizeof kept.words, kept.fresh);
   kept.fresh = false;
   if (answer == kMenuClosed) return close(context);
   if (answer == kMenuOpen) return;
