@@ -72,7 +72,7 @@ constexpr StageText kReconfigurationStages[] = {
     {Stage::change_appended, "Joint configuration", "{s} appends a joint configuration that leads to {set}.",
      "From now on, it needs a majority of the old voters and a majority of the new ones."},
     {Stage::change_chosen, "Both majorities have it", "{set} {has|have} the joint configuration.",
-     "They include both majorities, so neither the old nor the new voters can decide alone."},
+     "They include both majorities, which a joint configuration requires."},
     {Stage::configuration_begun, "New configuration", "{s} appends the new configuration, {set}.",
      "A configuration is in effect as soon as it is in the log, so only these voters count now."},
     {Stage::configuration_committed, "Committed", "{s} commits the new configuration.",
