@@ -39,8 +39,9 @@ inline uint32_t phase_quorum(const Witness& w, bool is_phase_two) {
 
 inline bool keeps_safety(const Witness& w) {
   const auto switches = w.world.protocol().info().switches;
-  for (uint8_t i = 0; i < switches.size(); ++i)
-    if (!w.world.switches().on(i) && switches[i].kind == SwitchKind::safety) return false;
+  for (size_t i = 0; i < switches.size(); ++i)
+    if (!w.world.switches().on(static_cast<uint8_t>(i)) && switches[i].kind == SwitchKind::safety)
+      return false;
   return !w.run.violated();
 }
 
