@@ -325,7 +325,7 @@ inline bool is_in_leaders_log(const Witness& w, const StoryClaim& c) {
 
 /// Returns whether the claim's server has its entry, but has taken over with a supporter's log that ended
 /// earlier.
-inline bool is_appended_anew(const Witness& w, const StoryClaim& c) {
+inline bool is_appended_again(const Witness& w, const StoryClaim& c) {
   const Epoch& epoch = w.facts(c.server).leads;
   if (!epoch || !w.has(c.server, c.index, c.entry)) return false;
   uint64_t before = w.event;
@@ -444,7 +444,7 @@ inline void add_entry_checks(KindChecks& checks) {
       {&kServersLog, PAXO_CHECK_THAT(w.now(c.server).log->facts().length >= c.index)},
       {&kHasInstead, is_in_leaders_log},
       {&kHasRetryInstead, is_in_leaders_log},
-      {&kAppendedAnew, is_appended_anew},
+      {&kAppendedAgain, is_appended_again},
       {&kLacksIt, PAXO_CHECK_THAT(!w.has(c.server, c.index, c.entry))},
       {&kNeverDecided, PAXO_CHECK_THAT(c.entry.request == 0 ? !w.is_decided(c.index, c.entry, w.event) ||
                                                                   c.which[0] != 0 || is_other_decided(w, c)

@@ -75,13 +75,13 @@ Lines scripted_story(const char* protocol, uint64_t seed,
       .read_to_rest();
 }
 
-TEST_CASE("story: a request that the new leader appends anew has not survived") {
-  const char* anew = "log with which B took over lacked x=1, but B has appended it anew at index 1.";
+TEST_CASE("story: a request that the new leader appends again has not survived") {
+  const char* again = "log with which B took over lacked x=1, but B has appended it again at index 1.";
   check_tells(
       scripted_story("vr", 26,
                      {{400, "crash A"}, {405, "restart A"}, {555, "cut A>C,A>B"}, {560, "propose B x=1"}}),
-      {"A's links to B and C are cut in that direction.", anew,
-       concat("x=1 is deleted at A. The ", anew).c_str()});
+      {"A's links to B and C are cut in that direction.", again,
+       concat("x=1 is deleted at A. The ", again).c_str()});
 }
 
 TEST_CASE("story: a server that outbids the ballot that it has promised is said to") {

@@ -141,8 +141,8 @@ inline constexpr ClaimKind kLeadersLog{"the log of the {leader}, {s},"};
 inline constexpr ClaimKind kServersLog{"{s}'s log"};
 inline constexpr ClaimKind kHasInstead{"has {e} at index {i} instead"};
 inline constexpr ClaimKind kHasRetryInstead{"has another attempt of {e} at index {i} instead"};
-inline constexpr ClaimKind kAppendedAnew{
-    "the log with which {s} took over lacked {e}, but {s} has appended it anew at index {i}"};
+inline constexpr ClaimKind kAppendedAgain{
+    "the log with which {s} took over lacked {e}, but {s} has appended it again at index {i}"};
 inline constexpr ClaimKind kLacksIt{"does not have it"};
 inline constexpr ClaimKind kNeverDecided{"that is safe, because {e} was never {final}"};
 inline constexpr ClaimKind kCopyNeverDecided{"that is safe, because this copy of {e} was never {final}"};

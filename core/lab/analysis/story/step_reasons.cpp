@@ -395,7 +395,7 @@ class ReasonWriter {
     if (world_ != nullptr && !loss.is_replaced && loss.name.request != 0 &&
         facts_.server(at_leader.server).facts.leads &&
         facts_.entry(at_leader.server, loss.index) == loss.name) {
-      said_.say(kAppendedAnew, at_leader).about(loss.name);
+      said_.say(kAppendedAgain, at_leader).about(loss.name);
       return;
     }
     said_.say(lacks_leader ? kServersLog : at_leader.server == id ? kNewLeadersLog : kLeadersLog, at_leader);

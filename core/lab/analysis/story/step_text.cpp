@@ -98,7 +98,7 @@ Sentences headline_of(const StepMoment& moment, const StageReader& reader, const
                                                moment.story.catalogue().log_order != LogOrder::per_index &&
                                                one.index() > reader.logs.front().length)
     return Sentences()
-        .say(claims::kAppendedAnew, {.server = one.server, .index = one.index()})
+        .say(claims::kAppendedAgain, {.server = one.server, .index = one.index()})
         .about(one.entry());
   Sentences particular = particular_headline(moment, reader.milestone);
   return particular.empty() ? reader.headline(text.headline) : particular;
