@@ -229,6 +229,11 @@ void play_random_user(uint64_t seed, std::set<Stage>& stages) {
   check_nothing_is_left_out(reader, told.reason);
 }
 
+TEST_CASE("story: where a restless story ends does not depend on where the user has been") {
+  std::set<Stage> stages;
+  play_random_user(4411, stages);
+}
+
 TEST_CASE("story: random users reach rest, miss nothing, and read only what is true") {
   std::set<Stage> stages;
   const auto [first, last] = seed_range(effort(10'000, 300, 100));

@@ -25,12 +25,6 @@ Account::Account(ObservedRun run, const SubjectCatalogue& catalogue)
 
 Account::Account(ObservedRun run) : Account(run, catalogue_of(run)) {}
 
-bool Account::has_current_actions() const {
-  const Simulation* simulation = run_.simulation();
-  return simulation == nullptr ||
-         (simulation->journal() == journal_ && simulation->options().switches_off == switches_off_);
-}
-
 bool Account::follow_inputs() {
   const Simulation* simulation = run_.simulation();
   if (simulation == nullptr) return false;

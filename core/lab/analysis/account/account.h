@@ -21,8 +21,6 @@ class Account {
 
   /// Takes back what the run's latest actions may have changed. Returns whether there were any.
   bool follow_inputs();
-  /// Returns whether the run has the same actions and disabled rules as at the last follow_inputs().
-  [[nodiscard]] bool has_current_actions() const;
   /// Replays one more event, in a simulation also after the scenario's end. Returns false if there is none.
   bool advance();
   /// Follows the inputs, and replays all events that the run has computed.

@@ -34,6 +34,11 @@ class MilestoneFinder {
 
   [[nodiscard]] const RunReplay& replay() const { return *replay_; }
   [[nodiscard]] RunMoment now() const { return {replay().facts().event(), replay().facts().now_us()}; }
+  /// Returns whether this is the first event since the clock has reached a multiple of `interval_us`.
+  [[nodiscard]] bool has_just_passed_multiple_of(TimeUs interval_us) const {
+    return previous_instant_.event + 1 == now().event &&
+           previous_instant_.time_us / interval_us != now().time_us / interval_us;
+  }
   /// Returns the unit of time for "at once" and "for a long time": about an election timeout, or more while
   /// links or disks are slow.
   [[nodiscard]] TimeUs period_us() const { return period_us_; }

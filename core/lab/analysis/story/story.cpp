@@ -10,30 +10,27 @@ Story::Story(ObservedRun run, const SubjectCatalogue& catalogue) : account_(run,
 StoryEnd::Kind Story::find_end() {
   // As in the verdict on progress, random timeouts get this long to end a series of elections.
   constexpr TimeUs kRestlessPeriods = 90;
-  constexpr uint64_t kRestlessEvents = 60'000;
+  constexpr uint64_t kRestlessEvents = 60'000, kEventsPerCheck = 10'000;
   const RunMoment now = finder().now();
   if (now.event < run().event() || finder().replay().awaits_input()) return StoryEnd::Kind::open;
   if (finder().is_quiet() && !finder().awaits_message()) return StoryEnd::Kind::calm;
-  const auto is_overdue = [&] { return now.time_us >= deadline_.time_us || now.event >= deadline_.event; };
-  if (!is_overdue()) return StoryEnd::Kind::open;
+  // Editing is slow, and can also remove steps. So it is done at moments that depend on the run alone, and
+  // the end is the same wherever the user has been.
+  if (now.event % kEventsPerCheck != 0 && !finder().has_just_passed_multiple_of(finder().calm_us()))
+    return StoryEnd::Kind::open;
   edit();
-  deadline_ = steps_.empty() ? RunMoment{} : RunMoment{steps_.back().event, steps_.back().time_us};
-  deadline_.time_us += std::max(kRestlessPeriods * finder().period_us(), 2 * finder().calm_us());
-  deadline_.event += kRestlessEvents;
-  // A message that has been delayed for even longer is still going to arrive.
-  if (finder().is_quiet() && now.event < deadline_.event)
-    deadline_.time_us = std::max(deadline_.time_us, now.time_us + finder().calm_us());
-  return is_overdue() ? StoryEnd::Kind::restless : StoryEnd::Kind::open;
+  const RunMoment last = steps_.empty() ? RunMoment{} : RunMoment{steps_.back().event, steps_.back().time_us};
+  // If the run is quiet, a message that has been delayed for even longer is still going to arrive.
+  const bool is_overdue =
+      now.event - last.event >= kRestlessEvents ||
+      (!finder().is_quiet() && now.time_us - last.time_us >=
+                                   std::max(kRestlessPeriods * finder().period_us(), 2 * finder().calm_us()));
+  return is_overdue ? StoryEnd::Kind::restless : StoryEnd::Kind::open;
 }
 
 bool Story::advance(uint64_t max_events) {
-  // Where a restless story ends depends on when that is checked, and a longer run must not change it.
-  const RunMoment deadline = !account_.has_current_actions()    ? RunMoment{}
-                             : end_ == StoryEnd::Kind::restless ? RunMoment{finder().now().event, INT64_MAX}
-                                                                : deadline_;
   if (account_.follow_inputs()) {
     end_ = StoryEnd::Kind::open;
-    deadline_ = deadline;
     edited_.reset();
   }
   const uint64_t known = run().simulation() != nullptr ? run().event() : run().timeline().last_event;

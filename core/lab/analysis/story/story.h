@@ -52,7 +52,6 @@ class Story {
   Account account_;
   std::vector<StoryStep> steps_;
   StoryEnd::Kind end_ = StoryEnd::Kind::open;
-  RunMoment deadline_;  ///< The story is restless if it has no new step by then.
   std::optional<EditorInputs> edited_;
   uint64_t revision_ = 0;
 };
