@@ -6,7 +6,6 @@
 
 #include "analysis/causes/entry_journey.h"
 #include "analysis/causes/leader_text.h"
-#include "analysis/metrics/measured_run.h"
 #include "tests/lab/availability/faulty_runs.h"
 
 namespace paxoscope::test_causes_of_changes {
@@ -152,13 +151,13 @@ void check_change(const Run& run, LeaderHistory& history, size_t position) {
           elected.world.host(change.leader)->storage().identity(log.length));
 }
 
-/// The account skips most events when it looks at the links, and a measured run skips none.
+/// The account skips most events when it looks at the links, and this skips none.
 void check_account(const Run& run, LeaderHistory& history) {
-  const MeasuredInputs inputs(run);
-  MeasuredRun measured(inputs, run.now_us());
   AvailabilityRecord record;
-  while (measured.advance(UINT64_MAX, &record)) {
-  }
+  RunState state = run.simulation().state_at(0);
+  Recorder ignored;
+  do record.observe(state.world, state.progress.is_disturbed());
+  while (state.world.event() < run.event() && run.simulation().replay_onwards(state, ignored));
   const auto text_of = [&](const AvailabilityRecord& one) {
     std::string text;
     for (const DecidingSpan& span : one.spans_until(run.timeline().last_time_us - 1))

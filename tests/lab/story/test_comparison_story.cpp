@@ -108,7 +108,9 @@ void check_spans(const Run& side, std::span<const DecidingSpan> spans) {
 /// of the strip or of Metrics. Returns the metrics of both sides.
 std::array<RunMetrics, 2> check_closing_sentence(Run& run) {
   using namespace story_test;
-  ComparisonOutcome outcome(run);
+  ComparisonStory story(run, 0);
+  story.advance();
+  ComparisonOutcome outcome(story);
   outcome.advance();
   const ProgressReport left = check_progress(run.world()), right = check_progress(run.beside()->world());
   const std::string sentence = compare_outcomes(run, outcome, kNames, {&left, &right});
@@ -129,7 +131,7 @@ std::array<RunMetrics, 2> check_closing_sentence(Run& run) {
     for (const std::string& objection :
          objections(sides, kNames, outcome_claims(outcome, side, run.now_us()), headline, 1U << side))
       FAIL_CHECK(objection);
-    check_spans(side_of(run, side), outcome.availability(side).spans_until(run.now_us()));
+    check_spans(side_of(run, side), outcome.account(side).availability().spans_until(run.now_us()));
     const size_t begin = sentence.starts_with("Both") ? 0 : sentence.find(kNames[side]);
     const std::string clause = sentence.substr(begin, sentence.find(';', begin) - begin);
     const auto says = [&](const std::string& words) { return clause.find(words) != std::string::npos; };
@@ -169,7 +171,7 @@ void check_prediction(Run& run, const ComparisonStory& story) {
   const ComparedMoment rest{0, {run.event(), run.beside()->event()}};
   run.seek(run.journal().back().after_event + 1);
   const std::array<uint64_t, 2> asked = {run.event(), run.beside()->event()};
-  ComparisonOutcome outcome(run);
+  ComparisonOutcome outcome(story);
   outcome.advance();
   const std::optional<Prediction> prediction = predict(story, outcome, kNames);
   run.seek_sides(rest);
@@ -241,7 +243,9 @@ std::string closing_sentence_after(std::initializer_list<TimedAction> actions) {
     text += concat("[[step]]\nat = '", time_ms, "ms'\ndo = '", action, "'\n");
   const std::unique_ptr<Run> run = required(Run::create(required(load_scenario(text, "test")), {}));
   run->run_to_end();
-  ComparisonOutcome outcome(*run);
+  ComparisonStory story(*run, 0);
+  story.advance();
+  ComparisonOutcome outcome(story);
   outcome.advance();
   return compare_outcomes(*run, outcome, kNames, {});
 }

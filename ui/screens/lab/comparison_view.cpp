@@ -29,7 +29,7 @@ bool ComparisonView::work(uint64_t max_events) {
     return true;
   }
   const std::pair inputs = outcome_inputs();
-  if (std::exchange(measured_, inputs) != inputs || !outcome_) outcome_.emplace(run_);
+  if (std::exchange(measured_, inputs) != inputs || !outcome_) outcome_.emplace(story_);
   return !outcome_->advance(max_events);
 }
 
@@ -159,7 +159,8 @@ void ComparisonView::describe_strip(const Stops& stops, size_t passed, const Set
     lane.name = setting.names[side];
     lane.timeline = &side_of(run_, side).timeline();
     const std::span<const DecidingSpan> spans =
-        knows_outcome() ? outcome_->availability(side).spans_until(strip_.now_us) : before.lanes[side].spans;
+        knows_outcome() ? outcome_->account(side).availability().spans_until(strip_.now_us)
+                        : before.lanes[side].spans;
     for (const DecidingSpan& span : spans) {
       if (span.from_us > strip_.filled_us) break;
       lane.spans.push_back(span);

@@ -49,12 +49,11 @@ MeasuredRun::MeasuredRun(const MeasuredInputs& inputs, TimeUs end_us, uint64_t s
   play_initial_event(state_, inputs.scenario, nullptr);
 }
 
-bool MeasuredRun::advance(uint64_t max_events, AvailabilityRecord* record) {
+bool MeasuredRun::advance(uint64_t max_events) {
   const auto play_user_action = [this](RunRecorder& recorder) {
     return follows_journal_ ? play_journal_action(recorder) : play_scheduled_action(recorder);
   };
   for (; !check_ && max_events > 0; --max_events) {
-    if (record != nullptr) record->observe(state_.world, state_.progress.is_disturbed());
     const std::optional<PlayedEvent> played =
         at_limit() ? std::nullopt : play_event(state_, inputs_.scenario, end_us_, {}, play_user_action);
     if (!played) check_.emplace(state_.world, ProgressCheck::Goal::outcome);
@@ -102,6 +101,7 @@ RunMetrics MeasuredRun::metrics(TimeUs window_us) const {
   metrics.truncated = at_limit();
   metrics.faults = faults_.intervals(end_us);
   metrics.leader_changes = state_.progress.elected_leader_changes();
+  metrics.last_leader = state_.progress.leader();
   metrics.peer_messages = state_.peer_messages;
   return metrics;
 }

@@ -5,7 +5,6 @@
 #include <optional>
 #include <vector>
 
-#include "analysis/account/availability_record.h"
 #include "analysis/availability/progress_check.h"
 #include "analysis/metrics/fault_tracker.h"
 #include "analysis/metrics/metrics.h"
@@ -33,9 +32,8 @@ class MeasuredRun {
   MeasuredRun(const MeasuredInputs& inputs, TimeUs end_us, uint64_t seed,
               std::vector<ScheduledAction> actions);
 
-  /// Plays up to `max_events` more events. Returns false when the run has ended. Keeping a `record` costs
-  /// time at every event, so only a caller that shows it passes one, and then to every call.
-  bool advance(uint64_t max_events, AvailabilityRecord* record = nullptr);
+  /// Plays up to `max_events` more events. Returns false when the run has ended.
+  bool advance(uint64_t max_events);
   [[nodiscard]] TimeUs now_us() const { return state_.world.now_us(); }
   /// Returns the metrics of a run that has ended.
   [[nodiscard]] RunMetrics metrics(TimeUs window_us) const;

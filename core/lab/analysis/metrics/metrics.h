@@ -51,6 +51,7 @@ struct RunMetrics {
   LatencyStats total;           ///< Its maximum also covers the operations that their clients gave up.
   TimeUs downtime_us = 0;       ///< The longest outage, including the part of one that outlasts the run.
   uint32_t leader_changes = 0;  ///< How often leadership moved to a different server.
+  ServerId last_leader = 0;     ///< The last server that was elected, if any.
   uint64_t peer_messages = 0;   ///< The messages that servers sent to each other, apart from heartbeats.
   RunOutcome outcome = RunOutcome::recovers;  ///< Concerns progress only, so it is never `unsafe`.
   bool has_clients = false;                   ///< Without clients, the only operations are single proposals.

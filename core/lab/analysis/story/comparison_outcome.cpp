@@ -5,7 +5,6 @@
 #include "analysis/metrics/log_transfer.h"
 #include "analysis/story/claim_kinds.h"
 #include "analysis/story/comparison_claims.h"
-#include "analysis/story/comparison_story.h"
 #include "analysis/story/rest_result.h"
 #include "base/ascii.h"
 
@@ -43,14 +42,16 @@ void add_waiting(Sentences& said, const Run& side, const RunMetrics& metrics) {
 }
 
 /// Says what becomes of the side's leader.
-void add_leader(Sentences& said, const RunMetrics& metrics, const AvailabilityRecord& record) {
+void add_leader(Sentences& said, const RunMetrics& metrics, const AvailabilityRecord& record, TimeUs now_us) {
   using namespace claims;
-  const ServerId leader = record.spans_until(metrics.end_us).back().leader;
+  const ServerId leader = record.spans_until(now_us).back().leader;
+  // On an unreliable network, the one change may come long after the story's end.
+  const bool has_taken_over = leader != 0 && leader == metrics.last_leader;
   if (metrics.outcome == RunOutcome::unstable)
     said.add(Join::and_item, kKeepsChangingLeader);
   else if (metrics.leader_changes == 0)
-    said.add(record.gaps_until(metrics.end_us).count == 0 ? Join::and_item : Join::but, kKeepsLeader);
-  else if (metrics.leader_changes == 1 && leader != 0)
+    said.add(record.gaps_until(now_us).count == 0 ? Join::and_item : Join::but, kKeepsLeader);
+  else if (metrics.leader_changes == 1 && has_taken_over)
     said.add(Join::and_clause, kTakesOver, {leader});
   else
     said.add(Join::and_item, metrics.leader_changes == 1 ? kChangesLeaderOnce : kChangesLeader,
@@ -61,7 +62,7 @@ void add_leader(Sentences& said, const RunMetrics& metrics, const AvailabilityRe
 Sentences outcome_clause(const Run& run, const ComparisonOutcome& outcome, size_t side) {
   using namespace claims;
   const RunMetrics& metrics = outcome.metrics(side);
-  const AvailabilityRecord& record = outcome.availability(side);
+  const AvailabilityRecord& record = outcome.account(side).availability();
   Sentences said;
   if (metrics.outcome == RunOutcome::stuck) {
     const ServerId leader = record.spans_until(run.now_us()).back().leader;
@@ -70,7 +71,7 @@ Sentences outcome_clause(const Run& run, const ComparisonOutcome& outcome, size_
   }
   add_gaps(said, record, run.now_us());
   add_waiting(said, side_of(run, side), metrics);
-  add_leader(said, metrics, record);
+  add_leader(said, metrics, record, run.now_us());
   return said;
 }
 
@@ -107,14 +108,15 @@ Sentences transfer_clause(const Run& side) {
 
 }  // namespace
 
-ComparisonOutcome::ComparisonOutcome(const Run& run)
-    : inputs_{MeasuredInputs(run), MeasuredInputs(*run.beside())},
-      runs_{MeasuredRun(inputs_[0], run.end_us()), MeasuredRun(inputs_[1], run.end_us())} {}
+ComparisonOutcome::ComparisonOutcome(const ComparisonStory& story)
+    : story_(story),
+      inputs_{MeasuredInputs(story.run()), MeasuredInputs(*story.run().beside())},
+      runs_{MeasuredRun(inputs_[0], story.run().end_us()), MeasuredRun(inputs_[1], story.run().end_us())} {}
 
 bool ComparisonOutcome::advance(uint64_t max_events) {
   for (const size_t side : {0U, 1U}) {
     while (!has_ended_[side]) {
-      has_ended_[side] = !runs_[side].advance(max_events, &availability_[side]);
+      has_ended_[side] = !runs_[side].advance(max_events);
       if (has_ended_[side]) metrics_[side] = runs_[side].metrics(kDefaultMetricsWindowUs);
       if (max_events != UINT64_MAX) break;
     }
@@ -126,7 +128,7 @@ bool ComparisonOutcome::advance(uint64_t max_events) {
 Sentences outcome_claims(const ComparisonOutcome& outcome, size_t side, TimeUs now_us) {
   const RunOutcome ending = outcome.metrics(side).outcome;
   if (ending == RunOutcome::stuck) return Sentences().say(claims::kEndsDown);
-  const AvailabilityRecord& record = outcome.availability(side);
+  const AvailabilityRecord& record = outcome.account(side).availability();
   const GapSummary gaps = record.gaps_until(now_us);
   if (ending != RunOutcome::recovers || gaps.count == 0 || record.spans_until(now_us).back().leader == 0)
     return {};

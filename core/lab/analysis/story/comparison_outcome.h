@@ -6,32 +6,35 @@
 #include <string>
 
 #include "analysis/metrics/measured_run.h"
+#include "analysis/story/comparison_story.h"
 #include "analysis/story/story_claim.h"
 
 namespace paxoscope {
 
 using SideNames = std::array<std::string, 2>;
 
-/// Measures copies of both sides up to the scenario's end, as the Metrics tool does.
+/// Measures what the clients see of both sides up to the scenario's end, as the Metrics tool does. When the
+/// servers could decide is in each side's account.
 class ComparisonOutcome {
  public:
-  explicit ComparisonOutcome(const Run& run);
+  /// `story` must be complete, and must outlive the outcome.
+  explicit ComparisonOutcome(const ComparisonStory& story);
   ComparisonOutcome(const ComparisonOutcome&) = delete;
   ComparisonOutcome& operator=(const ComparisonOutcome&) = delete;
 
   /// Plays at most `max_events` more events of each side. Returns whether both have been measured.
   bool advance(uint64_t max_events = UINT64_MAX);
   [[nodiscard]] bool is_complete() const { return is_complete_; }
-  /// These two require is_complete().
+  /// Requires is_complete().
   [[nodiscard]] const RunMetrics& metrics(size_t side) const { return metrics_[side]; }
-  [[nodiscard]] const AvailabilityRecord& availability(size_t side) const { return availability_[side]; }
+  [[nodiscard]] const Account& account(size_t side) const { return story_.story(side).account(); }
 
  private:
+  const ComparisonStory& story_;
   std::array<MeasuredInputs, 2> inputs_;
   std::array<MeasuredRun, 2> runs_;
   std::array<bool, 2> has_ended_ = {};
   std::array<RunMetrics, 2> metrics_;
-  std::array<AvailabilityRecord, 2> availability_;
   bool is_complete_ = false;
 };
 

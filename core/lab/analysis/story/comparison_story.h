@@ -44,6 +44,7 @@ class ComparisonStory {
   [[nodiscard]] bool is_complete() const { return story(0).is_complete() && story(1).is_complete(); }
   /// Changes whenever the steps of either side do.
   [[nodiscard]] uint64_t revision() const { return story(0).revision() + story(1).revision(); }
+  [[nodiscard]] const Run& run() const { return run_; }
   [[nodiscard]] const StoryCursor& cursor(size_t side) const { return cursors_[side]; }
   [[nodiscard]] const Story& story(size_t side) const { return cursors_[side].story(); }
 

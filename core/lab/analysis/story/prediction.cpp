@@ -223,8 +223,8 @@ std::optional<Prediction> predict_afresh(const Run& run, const SideNames& names)
   if (subjects_of(&run) == nullptr) return std::nullopt;
   if (run.beside() != nullptr) {
     ComparisonStory story(run, 0);
-    ComparisonOutcome outcome(run);
     story.advance();
+    ComparisonOutcome outcome(story);
     outcome.advance();
     return predict(story, outcome, names);
   }

@@ -102,7 +102,7 @@ Result<std::vector<ToldMoment>> slides_of_comparison(Run& run, const StepChoice&
     run.seek_sides(stop->moment);
     ToldStep told;
     if (stop->is_rest) {
-      ComparisonOutcome outcome(run);
+      ComparisonOutcome outcome(story);
       outcome.advance();
       const ProgressReport left = check_progress(run.world()), right = check_progress(run.beside()->world());
       told = {"How the two sides end", compare_outcomes(run, outcome, names, {&left, &right})};
