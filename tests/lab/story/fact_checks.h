@@ -605,6 +605,12 @@ inline bool stays_calm(const Witness& w, bool logs) {
   }) == 0;
 }
 
+/// Returns whether any message but a heartbeat is sent later.
+inline bool sends_more(const Witness& w) {
+  return w.record.any_message(
+      PAXO_MESSAGE(m.sent_event > w.event && m.label.family != MessageFamily::heartbeat));
+}
+
 /// Returns whether the claim has the number and the longest of the gaps that end from `first_us` on, and
 /// begin by `last_us`. A duration counts as it is displayed.
 inline bool fits_gaps(const Witness& w, const StoryClaim& c, TimeUs first_us, TimeUs last_us) {
@@ -670,7 +676,8 @@ inline void add_rest_checks(KindChecks& checks) {
                                               PAXO_STATE(s.aims.stands > w.now(id).aims.stands))))) != 0)},
       {&kNothingNewForLong, PAXO_CHECK_THAT(w.where(PAXO_SERVER(w.takeovers(id, w.event) > 0)) == 0)},
       {&kNothingNew, PAXO_CHECK_THAT(stays_calm(w, false))},
-      {&kNothingMore, PAXO_CHECK_THAT(stays_calm(w, true))},
+      {&kOnlyResends, PAXO_CHECK_THAT(stays_calm(w, true) && sends_more(w))},
+      {&kNothingMore, PAXO_CHECK_THAT(stays_calm(w, true) && !sends_more(w))},
       {&kNoLeaderLasts, PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(w.campaigns(id, w.event))) &&
                                         w.where(PAXO_SERVER(w.takeovers(id, w.event) > 0)) != 0)},
       {&kKeepsComingBack, PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(w.takeovers(id, w.event) > 0)))},

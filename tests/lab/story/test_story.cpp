@@ -84,6 +84,12 @@ TEST_CASE("story: a request that the new leader appends again has not survived")
        concat("x=1 is deleted at A. The ", again).c_str()});
 }
 
+TEST_CASE("story: rest does not say that nothing more happens while a message is being resent") {
+  StoryReader stuck = settled_cluster("multipaxos");
+  check_tells({act_and_read(stuck, {"crash C", "crash D", "crash E", "propose A z=3"}).back()},
+              {"Nothing new happens until you act."});
+}
+
 TEST_CASE("story: a server that outbids the ballot that it has promised is said to") {
   check_tells(
       scripted_story("omnipaxos", 3, {{400, "pause A"}}),
@@ -97,7 +103,7 @@ TEST_CASE("story: crashing the leader leads to rest in a few steps, beyond the s
     const Lines lines = act_and_read(reader, {"crash A"});
     CHECK(lines.size() <= 8);
     CHECK(reader.run().now_us() > 1'200'000);
-    check_tells({lines.back()}, {"Nothing more happens until you act.", "follow it", "A is down."});
+    check_tells({lines.back()}, {"happens until you act.", "follow it", "A is down."});
   }
 }
 
@@ -119,7 +125,7 @@ TEST_CASE("story: without a majority, the last step says who runs and what a maj
     StoryReader reader = settled_cluster(protocol);
     check_tells({act_and_read(reader, {"crash B", "crash C", "crash D"}).back()},
                 {"Only A and E are running, and a majority is 3."});
-    check_tells(act_and_read(reader, {"restart B"}), {"Nothing more happens until you act."});
+    check_tells(act_and_read(reader, {"restart B"}), {"happens until you act."});
   }
 }
 
@@ -350,7 +356,7 @@ TEST_CASE("story: a client's retry and its answer come before rest") {
   for (const char* protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
     CAPTURE(std::string(protocol));
     check_tells(scripted_story(protocol, {{"501ms", R"("crash A")"}}, client),
-                {"Client k1 times out, and resends", "B answers client k1's", "Nothing more happens"});
+                {"Client k1 times out, and resends", "B answers client k1's", "happens until you act"});
   }
 }
 

@@ -26,7 +26,7 @@ TEST_CASE("subjects: the lab starts settled, and a leader change ends with the a
                                              "E decides z=3 at index 3."};
   std::vector<std::string> headlines = lab.click_through();
   CHECK(headlines.back().starts_with("Recovered after "));
-  CHECK(headlines.back().ends_with("s. Nothing more happens until you act."));
+  CHECK(headlines.back().ends_with("s. Nothing new happens until you act."));
   headlines.pop_back();
   CHECK(headlines == expected);
 

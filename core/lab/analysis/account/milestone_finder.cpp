@@ -126,6 +126,7 @@ bool MilestoneFinder::advance(Milestones& found, LogChanges& logs) {
   if (!step) return false;
   const RunMoment moment = now();
   if (moment.time_us != previous.time_us) previous_instant_ = previous;
+  if (!step->sent.empty()) last_sending_event_ = moment.event;
   const size_t first = found.size();
   const uint32_t election = elections_.election();
   if (step->is_violation) found.push_back({.stage = Stage::violation});

@@ -50,6 +50,8 @@ class MilestoneFinder {
   [[nodiscard]] bool is_quiet() const { return now().time_us - milestone_us_ >= calm_us_; }
   /// Returns the first quiet moment after the latest change of any server's state, or else now().
   [[nodiscard]] RunMoment settled() const { return settled_.value_or(now()); }
+  /// Returns the latest event that has sent a message other than a heartbeat.
+  [[nodiscard]] uint64_t last_sending_event() const { return last_sending_event_; }
 
  private:
   /// Returns whether a server has changed in more than its timers and the background clients' entries.
@@ -77,6 +79,7 @@ class MilestoneFinder {
   RunMoment previous_instant_;  ///< The last event at an earlier time than now().
   TimeUs milestone_us_ = 0;     ///< The time of the latest milestone.
   TimeUs change_us_ = 0;
+  uint64_t last_sending_event_ = 0;
   std::optional<RunMoment> settled_;
 };
 

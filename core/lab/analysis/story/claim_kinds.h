@@ -243,6 +243,8 @@ inline constexpr ClaimKind kLimitReached{"the run has reached its limit, and has
 inline constexpr ClaimKind kRepeats{"from here on, the same thing happens again and again"};
 inline constexpr ClaimKind kNothingNewForLong{"nothing new happens for a long time"};
 inline constexpr ClaimKind kNothingNew{"nothing new happens until you act"};
+/// No server's state changes, but messages other than heartbeats are still sent.
+inline constexpr ClaimKind kOnlyResends{"nothing new happens until you act"};
 inline constexpr ClaimKind kNothingMore{"nothing more happens until you act"};
 inline constexpr ClaimKind kNoLeaderLasts{
     "no {leader} lasts: {set} keep taking over or starting {election}s"};

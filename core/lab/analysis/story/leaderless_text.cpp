@@ -85,7 +85,7 @@ StepClaims claims_of_leaderless_rest(const StepMoment& moment, const Milestone& 
   said.add(describe_reach(moment, false));
   if (!world.clients().empty())
     said.quote(claims::kModelRule, "The story tells only a few of the background clients' requests.");
-  StepClaims step{rest_headline(world, rest), std::move(said), {}, Subject::logs};
+  StepClaims step{rest_headline(moment.story, world, rest), std::move(said), {}, Subject::logs};
   if (waiting == 0 || rest.rest() == Rest::run_ends) return step;
   step.headline = Sentences().say(claims::kRequestIsStuck).add(step.headline);
   if (moment.story.has_violation()) return step;

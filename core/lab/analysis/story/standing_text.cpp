@@ -311,12 +311,14 @@ bool needs_stall_rule(const ClusterStanding& standing, const Milestone& rest) {
           connected_servers(standing.network) != 0);
 }
 
-Sentences rest_headline(const World& world, const Milestone& rest) {
+Sentences rest_headline(const Story& story, const World& world, const Milestone& rest) {
   using namespace claims;
+  const bool resends = story.account().finder().last_sending_event() > rest.event;
   return Sentences().say(rest.rest() == Rest::run_ends       ? kLimitReached
                          : rest.rest() != Rest::settled      ? kRepeats
                          : trial_pace(world).is_unreliable() ? kNothingNewForLong
                          : has_active_client(world)          ? kNothingNew
+                         : resends                           ? kOnlyResends
                                                              : kNothingMore);
 }
 

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "analysis/story/cluster_standing.h"
+#include "analysis/story/story.h"
 #include "analysis/story/story_claim.h"
 
 namespace paxoscope {
@@ -22,7 +23,7 @@ ServerSet unaware_of_removal(const ClusterFacts& facts, const ClusterStanding& s
 
 /// Returns whether describe_rest() cannot say by itself why the cluster makes no lasting progress.
 bool needs_stall_rule(const ClusterStanding& standing, const Milestone& rest);
-Sentences rest_headline(const World& world, const Milestone& rest);
+Sentences rest_headline(const Story& story, const World& world, const Milestone& rest);
 /// Says who leads, who is out of reach, what still waits and what repeats. `stall_rule` may be empty.
 Sentences describe_rest(const Phrases& phrases, const ClusterFacts& facts, const ClusterStanding& standing,
                         const Milestone& rest, const char* stall_rule);

@@ -175,7 +175,7 @@ StepClaims claims_of_rest(const StepMoment& moment, const Milestone& rest, const
                                                                                        : Stage::appended};
   if (!standing.waiting.empty())
     topic = {.stage = Stage::appended, .detail = EntryDetail{standing.waiting.front().name}};
-  StepClaims said{rest_headline(*facts.world(), rest),
+  StepClaims said{rest_headline(moment.story, *facts.world(), rest),
                   describe_rest(moment.phrases, facts, standing, rest,
                                 has_rule ? setting.progress->diagnosis.causes.front().rule->text : ""),
                   {},
