@@ -330,6 +330,9 @@ inline bool is_appended_again(const Witness& w, const StoryClaim& c) {
   if (!epoch || !w.has(c.server, c.index, c.entry)) return false;
   uint64_t before = w.event;
   while (before > 0 && w.record.at(c.server, before).facts.leads == epoch) --before;
+  if (w.world.protocol().info().subjects->log_order == LogOrder::per_index)
+    return w.all(w.supporters(c.server, epoch),
+                 PAXO_SERVER(!Witness::is_entry(w.record.at(id, before).log->at(c.index), c.entry)));
   return w.where([&](ServerId id) {
     const Durable<Command>&old = *w.record.at(id, before).log, &log = *w.now(c.server).log;
     const LogIndex length = old.facts().length;

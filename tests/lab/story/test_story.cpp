@@ -90,6 +90,14 @@ TEST_CASE("story: rest does not say that nothing more happens while a message is
               {"Nothing new happens until you act."});
 }
 
+TEST_CASE("story: a request that a Multi-Paxos leader proposes again has neither survived nor gone") {
+  check_tells(scripted_story("multipaxos", 1, {{400, "cut A>B,A>C"}, {430, "propose C y=2"}}),
+              {"took over lacked y=2, but C has appended it again at index 1."});
+  for (const std::string& line : scripted_story(
+           "multipaxos", 1, {{400, "cut A>B,A>C"}, {401, "propose B x=1"}, {430, "propose C y=2"}}))
+    CHECK_MESSAGE(line.find("lacks y=2") == std::string::npos, line);
+}
+
 TEST_CASE("story: a server that outbids the ballot that it has promised is said to") {
   check_tells(
       scripted_story("omnipaxos", 3, {{400, "pause A"}}),

@@ -25,6 +25,14 @@ bool is_displaced_at(const RunReplay& replay, LogIndex index, uint64_t identity)
   return chosen && chosen->identity != 0 && chosen->identity != identity;
 }
 
+/// Returns whether the log of server `id` has an attempt of the request at any index.
+bool has_request(const ClusterFacts& facts, ServerId id, uint64_t request) {
+  const DiskFacts disk = facts.server(id).disk;
+  for (LogIndex index = disk.length; request != 0 && index > disk.gone; --index)
+    if (facts.entry(id, index).request == request) return true;
+  return false;
+}
+
 /// Makes a loss of `lost`, by noting what server `id` has in place of its entry.
 void note_successor(const ClusterFacts& facts, ServerId id, Milestone& lost, uint64_t count = 1) {
   const EntryDetail entry = lost.as<EntryDetail>();
@@ -68,7 +76,8 @@ void EntryDetector::conclude(const ClusterChange& change, const Epoch& leader, M
     const ServerSet holders = facts.holders(entry.index, entry.identity);
     entry.is_left_out = !contains(holders, leader.owner);
     if (!entry.is_left_out) entry.is_stuck = false;
-    if (!entry.is_decided && !entry.is_routine && holders != 0)
+    const bool has_moved = entry.is_left_out && has_request(facts, leader.owner, entry.name.request);
+    if (!entry.is_decided && !entry.is_routine && holders != 0 && !has_moved)
       found.push_back(
           milestone_of(contains(holders, leader.owner) ? Stage::entry_kept : Stage::entry_left_out, entry,
                        leader.owner, holders));

@@ -92,11 +92,22 @@ const StageText& text_of(const SubjectCatalogue& catalogue, const Milestone& mil
                      view && belongs_to(catalogue, milestone, *view) ? view : std::nullopt);
 }
 
+/// Returns whether the entry that a new leader has was missing from the log with which it took over. It
+/// appends the requests that have waited for it in that very event.
+bool is_appended_again(const StepMoment& moment, const StageReader& reader) {
+  const Milestone& kept = reader.milestone;
+  if (kept.stage != Stage::entry_kept || reader.logs.empty()) return false;
+  if (moment.story.catalogue().log_order != LogOrder::per_index)
+    return kept.index() > reader.logs.front().length;
+  const ServerSet holders = moment.story.run()
+                                .facts_at(kept.event - 1)
+                                ->holders(kept.index(), moment.facts.identity(kept.server, kept.index()));
+  return std::none_of(reader.logs.begin(), reader.logs.end(),
+                      [&](const ComparedLog& log) { return contains(holders, log.server); });
+}
+
 Sentences headline_of(const StepMoment& moment, const StageReader& reader, const StageText& text) {
-  // A new leader appends the requests that have waited for it in the very event in which it takes over.
-  if (const Milestone& one = reader.milestone; one.stage == Stage::entry_kept && !reader.logs.empty() &&
-                                               moment.story.catalogue().log_order != LogOrder::per_index &&
-                                               one.index() > reader.logs.front().length)
+  if (const Milestone& one = reader.milestone; is_appended_again(moment, reader))
     return Sentences()
         .say(claims::kAppendedAgain, {.server = one.server, .index = one.index()})
         .about(one.entry());
