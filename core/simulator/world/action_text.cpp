@@ -4,6 +4,7 @@
 #include <cstdio>
 
 #include "base/address.h"
+#include "base/quantity.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "world/action.h"
@@ -78,7 +79,18 @@ std::string duration_text(TimeUs duration_us) {
   return concat(sign, value, "us");
 }
 
-std::string with_sign(std::string text) { return text.front() == '-' ? text : "+" + text; }
+std::string counted_links(const Action& action) {
+  size_t one_way = action.directed ? 1 : 0;
+  for (const LinkEnds& link : action.more) one_way += link.directed ? 1 : 0;
+  const size_t two_way = action.more.size() + 1 - one_way;
+  std::string text = two_way == 0 ? "" : quantity(two_way, "link", "links");
+  if (one_way != 0) append_item(text, " and ", quantity(one_way, "one-way link", "one-way links"));
+  return text;
+}
+
+std::string with_sign(std::string text) {
+  return text.front() == '-' ? text : "+" + text;
+}
 
 }  // namespace action_text
 
@@ -98,7 +110,7 @@ std::string up_to(int64_t index) { return index == 0 ? "" : concat(" up to index
 /// "A–B", "A→B", "A–B and C–D", "5 links" or "every link"
 std::string shown_link(const Action& action, const ShownName& shown) {
   if (action.a == 0) return "every link";
-  if (action.more.size() > 1) return concat(action.more.size() + 1, " links");
+  if (action.more.size() > 1) return counted_links(action);
   std::string text = shown(action.a) + (action.directed ? "→" : "–") + shown(action.b);
   for (const LinkEnds& link : action.more) text += concat(" and ", shown(link.a), link.directed ? "→" : "–", shown(link.b));
   return text;

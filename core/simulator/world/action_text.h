@@ -8,6 +8,10 @@
 #include "base/result.h"
 #include "base/types.h"
 
+namespace paxoscope {
+struct Action;  // world/action.h
+}
+
 namespace paxoscope::action_text {
 
 /// Returns `text` without spaces and tabs at either end.
@@ -29,5 +33,7 @@ std::string decimal(int64_t value, int64_t unit, int places);
 std::string duration_text(TimeUs duration_us);
 /// With a plus unless it has a minus.
 std::string with_sign(std::string text);
+/// Counts the links that an action names: "3 links", or "1 link and 2 one-way links".
+std::string counted_links(const Action& action);
 
 }  // namespace paxoscope::action_text

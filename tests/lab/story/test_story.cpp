@@ -98,6 +98,11 @@ TEST_CASE("story: a request that a Multi-Paxos leader proposes again has neither
     CHECK_MESSAGE(line.find("lacks y=2") == std::string::npos, line);
 }
 
+TEST_CASE("story: one-way links are counted as such") {
+  check_tells(scripted_story("raft", 1, {{400, "cut B>A,C>A"}}), {"2 one-way links are cut."});
+  check_tells(scripted_story("raft", 1, {{400, "cut A-B,C>A"}}), {"1 link and 1 one-way link are cut."});
+}
+
 TEST_CASE("story: a server that outbids the ballot that it has promised is said to") {
   check_tells(
       scripted_story("omnipaxos", 3, {{400, "pause A"}}),

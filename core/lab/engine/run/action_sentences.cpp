@@ -48,7 +48,7 @@ LinkCount count_links(const Observation& seen) {
 
 /// Returns "The link between A and B is", "The link from A to B is" or "3 links are".
 std::string links_as_subject(const Action& action, const Observation& seen) {
-  if (!action.more.empty()) return concat(action.more.size() + 1, " links are");
+  if (!action.more.empty()) return action_text::counted_links(action) + " are";
   return concat(action.directed ? "The link from " : "The link between ", server_name(seen, action.a),
                 action.directed ? " to " : " and ", server_name(seen, action.b), " is");
 }
@@ -103,7 +103,7 @@ StepSentences message_action_sentences(const Action& action, const MessageView& 
 /// Returns "every link", "the link A–B", "the link A→B" or "3 links".
 std::string links_as_object(const Action& action, const Observation& seen) {
   if (action.a == 0) return "every link";
-  if (!action.more.empty()) return concat(action.more.size() + 1, " links");
+  if (!action.more.empty()) return action_text::counted_links(action);
   return concat("the link ", server_name(seen, action.a), action.directed ? "→" : "–",
                 server_name(seen, action.b));
 }
