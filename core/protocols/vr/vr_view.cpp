@@ -213,8 +213,10 @@ void VrReplica::describe(const LogWindow& window, ServerView& view) const {
     case Status::changing:
       view.role = primary == config.id ? Role::candidate : Role::follower;
       name_role(view, primary == config.id ? RoleId::next_primary : RoleId::backup);
-      view.support = primary == config.id && server_.told_by() != 0 ? concat(count_of(server_.told_by()), " of ", majority, " logs")
-                                                                    : concat(count_of(server_.asked_by()), " of ", majority, " agree");
+      view.support = primary == config.id && server_.told_by() != 0
+                         ? concat(count_of(server_.told_by()), " of ", majority, " logs")
+                         : concat(std::min<uint32_t>(count_of(server_.asked_by()), majority), " of ",
+                                  majority, " agree");
       view.activity = concat("Changing to view ", values.view, ": ", view.support);
       break;
     case Status::recovering:

@@ -65,6 +65,13 @@ inline void add_cluster_checks(KindChecks& checks) {
   using namespace claims;
   using enum ActionKind;
   checks.insert({
+      {&kJustResumed, PAXO_CHECK_THAT(std::any_of(w.record.actions.begin(), w.record.actions.end(),
+                                                  [&](const auto& one) {
+                                                    return one.second.kind == resume &&
+                                                           one.second.a == c.server && one.first <= w.event &&
+                                                           w.record.times_us[one.first] ==
+                                                               w.record.times_us[w.event];
+                                                  }))},
       {&kCrash, PAXO_CHECK_THAT((c.servers & ~struck(w, crash)) == 0)},
       {&kRestart, PAXO_CHECK_THAT((c.servers & ~struck(w, restart)) == 0)},
       {&kPause, PAXO_CHECK_THAT((c.servers & ~struck(w, pause)) == 0)},
@@ -124,8 +131,10 @@ inline void add_cluster_checks(KindChecks& checks) {
        PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(is_higher(w.facts(id).promised, c.epoch))))},
       {&kLeads, PAXO_CHECK_THAT(contains(w.deciders(), c.server))},
       {&kDoesNotLead, PAXO_CHECK_THAT(!w.facts(c.server).leads)},
-      {&kFollowIt, PAXO_CHECK_THAT(w.all(
-                       c.servers, PAXO_SERVER(w.follows(id, c.server) && contains(w.peers(c.server), id))))},
+      {&kFollowIt,
+       PAXO_CHECK_THAT(w.all(
+           c.servers, PAXO_SERVER(w.follows(id, c.server) && contains(w.peers(c.server), id) &&
+                                  contains(w.members(c.server) | w.configuration(c.server).learners, id))))},
       {&kDoNotFollow,
        PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(!w.follows(id, c.server) || w.facts(id).runs == 0 ||
                                                     has_given_up_on(w, id, c.server))))},
@@ -146,6 +155,9 @@ inline void add_cluster_checks(KindChecks& checks) {
       {&kRemoved, PAXO_CHECK_THAT(final_configuration(w.world).id > 1 &&
                                   (c.servers & (final_configuration(w.world).members |
                                                 final_configuration(w.world).outgoing)) == 0)},
+      {&kNotInConfiguration,
+       PAXO_CHECK_THAT(w.all(
+           c.servers, PAXO_SERVER(!contains(w.members(c.server) | w.configuration(c.server).learners, id))))},
       {&kUnawareOfRemoval, PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(contains(w.members(id), id))))},
       {&kCanBeShutDown, PAXO_CHECK_THAT((c.servers & final_configuration(w.world).members) == 0)},
       {&kShouldBeStopped, PAXO_CHECK_THAT((c.servers & final_configuration(w.world).members) == 0 &&
@@ -231,6 +243,8 @@ inline void add_election_checks(KindChecks& checks) {
       {&kSupportOf,
        PAXO_CHECK_THAT((c.servers & ~(w.supporters(c.server, c.epoch) | pre_votes(w, c.server))) == 0)},
       {&kRefused, PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(has_refused(w, id, c.server, c.epoch))))},
+      {&kSupportMissing, PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(w.facts(id).promised == c.epoch)) &&
+                                         (c.servers & w.supporters(c.server, c.epoch)) == 0)},
       {&kNoAnswer,
        PAXO_CHECK_THAT((c.servers & (w.facts(c.server).promised == c.epoch ? w.supporters(c.server, c.epoch)
                                                                            : pre_votes(w, c.server))) == 0)},
@@ -424,6 +438,8 @@ inline void add_entry_checks(KindChecks& checks) {
        PAXO_CHECK_THAT(contains(w.heard(c.server, PAXO_MESSAGE(m.has_snapshot)), c.other) &&
                        w.now(c.server).log->facts().gone > 0)},
       {&kFollowsInEpoch, PAXO_CHECK_THAT(w.follows(c.server, c.other) && w.facts(c.other).leads == c.epoch)},
+      {&kKeepsPromise, PAXO_CHECK_THAT(w.facts(c.server).promised == c.epoch &&
+                                       is_higher(w.now(c.server).aims.follows, c.epoch))},
       {&kKnowsDecided, PAXO_CHECK_THAT(w.facts(c.server).decided == c.index)},
       {&kLogWasComplete, PAXO_CHECK_THAT(had_missed(w, c, 0))},
       {&kKeepLeftover,

@@ -103,6 +103,19 @@ TEST_CASE("story: one-way links are counted as such") {
   check_tells(scripted_story("raft", 1, {{400, "cut A-B,C>A"}}), {"1 link and 1 one-way link are cut."});
 }
 
+TEST_CASE("story: a step explains what would otherwise seem to contradict it") {
+  check_tells(scripted_story("vr", 1, {{400, "pause C"}, {900, "resume C"}}), {"C has only just resumed"});
+  check_tells(scripted_story("raft", 1, {{400, "cut A>C,B>C"}}), {"of A and B have not reached it."});
+  check_tells(scripted_story("multipaxos", 1, {{400, "isolate A"}, {1500, "heal all"}}),
+              {"A follows without a new promise, so its promise is still 1·A."});
+}
+
+TEST_CASE("story: rest names the servers that an abandoned change has left outside") {
+  StoryReader reader = settled_cluster("raft");
+  act_and_read(reader, {"isolate A", "spare F", "spare G", "reconfigure A,B,C,D,E,F,G"});
+  check_tells({act_and_read(reader, {"heal all"}).back()}, {"F and G are not in "});
+}
+
 TEST_CASE("story: a server that outbids the ballot that it has promised is said to") {
   check_tells(
       scripted_story("omnipaxos", 3, {{400, "pause A"}}),
@@ -212,7 +225,7 @@ TEST_CASE("story: a proposal that cannot be forwarded says so, and so does its e
   REQUIRE(reader.try_action("crash A"));
   REQUIRE(reader.try_action("propose E z=3"));
   CHECK(reader.tell(reader.run().observe({})).reason.ends_with("But A is down."));
-  check_tells(reader.read_to_rest(), {"The proposal has waited at E during the primary change."});
+  check_tells(reader.read_to_rest(), {"E had received the request before the primary change."});
   StoryReader isolated = settled_cluster("raft");
   act_and_read(isolated, {"isolate C"});
   check_tells(act_and_read(isolated, {"propose C z=3"}), {"what became of z=3. It has stopped waiting"});
@@ -221,7 +234,7 @@ TEST_CASE("story: a proposal that cannot be forwarded says so, and so does its e
 TEST_CASE("story: an entry that its proposer sends again to the new leader is appended again") {
   StoryReader reader = settled_cluster("multipaxos");
   act_and_read(reader, {"partition A,B|C,D,E", "propose A z=3"});
-  check_tells(act_and_read(reader, {"heal all"}), {"The proposal has waited at A", "have accepted z=3"});
+  check_tells(act_and_read(reader, {"heal all"}), {"A had received the request before", "have accepted z=3"});
 }
 
 TEST_CASE("story: a write at an old leader has not waited for the new one") {

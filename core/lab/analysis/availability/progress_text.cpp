@@ -151,7 +151,7 @@ class ProgressWriter {
     const Quorum& quorum = network_.quorum_for(informed.id);
     if (quorum.outgoing != 0)
       return concat("the membership is changing, so a quorum is a majority of the old members (",
-                    list(quorum.outgoing), ") and one of the new (", list(quorum.members), ")");
+                    list(quorum.outgoing), ") and a majority of the new (", list(quorum.members), ")");
     const std::string size =
         concat("a quorum is ", quorum.count, " of ", quantity(count_of(quorum.members), "server"));
     const bool has_choice = informed.facts.runs > 1 || quorum.members != set_of(world_.config().servers);

@@ -24,6 +24,8 @@ inline constexpr ClaimKind kRestart{"servers {set} restart"};
 inline constexpr ClaimKind kPause{"servers {set} are paused"};
 inline constexpr ClaimKind kResume{"servers {set} resume"};
 inline constexpr ClaimKind kSparesStart{"servers {set} start as spares"};
+inline constexpr ClaimKind kJustResumed{
+    "{s} has only just resumed, and handled no message while it was paused"};
 inline constexpr ClaimKind kDown{"{set} {is|are} down"};
 inline constexpr ClaimKind kPaused{"{set} {is|are} paused"};
 inline constexpr ClaimKind kLinksCut{"{s}'s {link|links} to {set} {is|are} cut"};
@@ -42,7 +44,7 @@ inline constexpr ClaimKind kFailedAssertion{"{set} {has|have} failed an assertio
 inline constexpr ClaimKind kMajoritySize{"a majority is {n}"};
 inline constexpr ClaimKind kElectingSize{"a read quorum is {n}"};
 inline constexpr ClaimKind kAcceptingSize{"a write quorum is {n}"};
-inline constexpr ClaimKind kJointQuorum{"it takes a majority of {others} and one of {set}"};
+inline constexpr ClaimKind kJointQuorum{"it takes a majority of {others} and a majority of {set}"};
 inline constexpr ClaimKind kNobodyRuns{"no server is running"};
 inline constexpr ClaimKind kMembersUnknown{"no server knows who the members are", belief};
 inline constexpr ClaimKind kNoMemberRuns{"no member is running"};
@@ -100,6 +102,7 @@ inline constexpr ClaimKind kTooFewPreVotes{"{s} gets too few pre-votes for {epoc
 inline constexpr ClaimKind kOwnSupport{"it has only its own {promise}"};
 inline constexpr ClaimKind kOwnPreVote{"it has only its own pre-vote"};
 inline constexpr ClaimKind kSupportOf{"{that|those} of {set}"};
+inline constexpr ClaimKind kSupportMissing{"the {promise}{|s} of {set} {has|have} not reached it"};
 inline constexpr ClaimKind kRefused{"{set} {has|have} refused"};
 inline constexpr ClaimKind kNoAnswer{"no answer has come from {set}"};
 inline constexpr ClaimKind kMoved{"{set} {has|have} moved to it"};
@@ -126,13 +129,14 @@ inline constexpr ClaimKind kFollowNow{"{set} {follows|follow} {o} now"};
 inline constexpr ClaimKind kHadMissed{"{s} had missed {n} {final} {#entry|entries}"};
 inline constexpr ClaimKind kInstalledSnapshot{"{s} has installed a snapshot from {o}"};
 inline constexpr ClaimKind kFollowsInEpoch{"{s} now follows {o} in {epoch} {b}"};
+inline constexpr ClaimKind kKeepsPromise{"{s} follows without a new promise, so its promise is still {b}"};
 inline constexpr ClaimKind kKnowsDecided{"knows what is {final} up to index {i}", belief};
 inline constexpr ClaimKind kLogWasComplete{"its log was already complete up to there"};
 inline constexpr ClaimKind kKeepLeftover{"{set} still {has|have} {e} at index {i}, and {o} does not"};
 
 // --- Entries
 
-inline constexpr ClaimKind kWaitedForLeader{"the proposal has waited at {s} during the {leader} change"};
+inline constexpr ClaimKind kWaitedForLeader{"{s} had received the request before the {leader} change"};
 inline constexpr ClaimKind kCopyOverwritten{"a copy of {e} is overwritten at {set}"};
 inline constexpr ClaimKind kCopyDeleted{"a copy of {e} is deleted at {set}"};
 inline constexpr ClaimKind kLostInCrash{"{s} loses {e}, which is not on its disk"};
@@ -165,7 +169,7 @@ inline constexpr ClaimKind kWaitsOutsideLogs{"{e} waits at {s}, and is in no log
 inline constexpr ClaimKind kOldCopy{
     "{e} is {final} at index {n}, and an old copy remains on {set} at index {i}"};
 inline constexpr ClaimKind kDecisionForgotten{
-    "{e} was {final} earlier, and is on {set}, but a crash has made the servers forget that"};
+    "{e} was {final} earlier, and is on {set}, but no running server knows that"};
 inline constexpr ClaimKind kWillLearnAgain{"{s} will learn it again with an entry of its own {epoch}"};
 inline constexpr ClaimKind kWillLearn{
     "{s} will learn that index {i} is {final} only with an entry of its own {epoch}"};
@@ -183,6 +187,7 @@ inline constexpr ClaimKind kMoreWaiting{"{n} more"};
 // --- Members
 
 inline constexpr ClaimKind kRemoved{"{set} {is no longer a member|are no longer members}"};
+inline constexpr ClaimKind kNotInConfiguration{"{set} {is|are} not in {s}'s configuration"};
 inline constexpr ClaimKind kUnawareOfRemoval{"{does|do} not know that", belief};
 inline constexpr ClaimKind kCanBeShutDown{"can be shut down"};
 inline constexpr ClaimKind kShouldBeStopped{"{it|they} can be shut down"};

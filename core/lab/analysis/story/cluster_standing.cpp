@@ -89,6 +89,13 @@ ClusterStanding::ClusterStanding(const ClusterFacts& facts)
   if (informed == 0) return;
   const Configuration newest = facts.newest_configuration(informed);
   members = newest.members | newest.outgoing;
+  if (leader != 0) {
+    // The leader sends nothing to the others, whatever they believe.
+    followers &= members | newest.learners;
+    for (const ServerId id :
+         servers_in(network.running() & ~members & ~newest.learners & ~removed & ~joining))
+      if (facts.server(id).facts.standing == Standing::member) outsiders |= server_bit(id);
+  }
   has_running_quorum = facts.quorum_among(informed, leader != 0 ? QuorumUse::accepting : QuorumUse::electing,
                                           network.running() & ~joining) != 0;
 }

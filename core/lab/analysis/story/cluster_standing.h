@@ -39,6 +39,7 @@ struct ClusterStanding {
   ServerSet followers = 0;          ///< These exchange messages with the leader, and follow it.
   ServerSet joining = 0;            ///< These run, but wait for a log.
   ServerSet removed = 0;            ///< These run, and know that they are no longer members.
+  ServerSet outsiders = 0;          ///< These run as members or learners, but are neither for the leader.
   bool has_running_quorum = false;  ///< It leaves out those that are joining.
   std::vector<WaitingEntry> waiting;
 };

@@ -223,7 +223,9 @@ class StandingWriter {
     }
     say_of(standing_.joining, world_.traits().keeps_disks ? kCannotVoteYet : kAwaitRecovery);
     say_of(standing_.removed, kRemoved);
-    if (const ServerSet unaware = unaware_of_removal(facts_, standing_))
+    const ServerSet unaware = unaware_of_removal(facts_, standing_);
+    say_of(standing_.outsiders & ~unaware, kNotInConfiguration, standing_.leader);
+    if (unaware != 0)
       said_.say(kRemoved, {.servers = unaware})
           .add(Join::but, kUnawareOfRemoval, {.servers = unaware})
           .say(kShouldBeStopped, {.servers = unaware});

@@ -105,6 +105,7 @@ class ReasonWriter {
   Sentences addition() {
     const Stage stage = milestone_.stage;
     if (stage == Stage::campaign) uncounted_ballot();
+    if ((stage == Stage::campaign || stage == Stage::polled) && has_just_resumed()) say(claims::kJustResumed);
     if (stage == Stage::configuration_committed) removed_servers();
     if (stage == Stage::appended && milestone_.other != 0)
       said_.say(claims::kWaitedForLeader, {milestone_.other, milestone_.server}).about(milestone_.entry());
@@ -125,6 +126,15 @@ class ReasonWriter {
   }
   void add_quorum(ServerId id, QuorumUse use, Join join = Join::and_clause) {
     said_.add(quorum_size(facts_, id, use), join);
+  }
+
+  /// A timer that has expired during a pause fires at once, even if the leader's messages are waiting.
+  [[nodiscard]] bool has_just_resumed() const {
+    const Milestones& all = moment_.story.account().milestones();
+    return std::any_of(all.begin(), all.end(), [&](const Milestone& one) {
+      return one.time_us == milestone_.time_us && one.event <= milestone_.event && one.action() != nullptr &&
+             one.action()->kind == ActionKind::resume && one.action()->a == milestone_.server;
+    });
   }
 
   void obstacle_of_proposal() {
@@ -165,6 +175,9 @@ class ReasonWriter {
     say(kFollowsInEpoch);
     if (repair.index > 0) say(kKnowsDecided, Join::and_clause);
     if (is_back && repair.missed == 0 && repair.index > 0) say(kLogWasComplete);
+    if (const Epoch promised = facts_.server(milestone_.server).facts.promised;
+        promised && supersedes(milestone_.epoch, promised))
+      said_.say(kKeepsPromise, {.server = milestone_.server, .epoch = promised});
     const ServerId holder = first_of(holders_of_leftovers());
     if (holder == 0) return;
     const LogIndex index = first_leftover(holder);
@@ -350,9 +363,13 @@ class ReasonWriter {
     say(defeat.is_poll ? kOwnPreVote : kOwnSupport);
     say_of(milestone_.servers & ~server_bit(milestone_.server), kSupportOf, Join::and_item);
     add_quorum(milestone_.other, QuorumUse::electing);
+    ServerSet unheard = 0;
+    for (const ServerId id : servers_in(defeat.is_poll ? 0 : missing & ~server_bit(milestone_.server)))
+      if (facts_.server(id).facts.promised == milestone_.epoch) unheard |= server_bit(id);
+    say_of(unheard, kSupportMissing);
     say_of(defeat.opponents, kRefused);
     said_.add(why_unreached(*world_, milestone_.server, missing));
-    say_of(missing, kNoAnswer);
+    say_of(missing & ~unheard, kNoAnswer);
   }
 
   void stepped_down() {

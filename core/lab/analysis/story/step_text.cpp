@@ -240,6 +240,8 @@ StepClaims claims_of_event(const StepMoment& moment, const StoryStep& step, cons
     if (milestone.stage == Stage::campaign_failed || milestone.stage == Stage::entry_stuck ||
         explains_aside(milestone.stage))
       said.reason.add(*particular_reason(moment, milestone));
+    if (milestone.stage == Stage::campaign || milestone.stage == Stage::polled)
+      said.reason.add(reason_addition(moment, milestone));
     if (milestone.stage == Stage::caught_up) said.reason.add(describe_repair(milestone));
   }
   return said;

@@ -212,9 +212,8 @@ StepSentences initial_sentences(const Observation& seen) {
     sentences.reasons.push_back(concat(spoken_servers(leaders, seen.names), " leads from the start."));
   for (const ServerView& server : seen.servers)
     if (server.role == Role::candidate && !server.leads)
-      sentences.reasons.push_back(
-          concat("Server ", server_name(seen, server.id),
-                 " is a candidate already, because the setup makes it the first leader."));
+      sentences.reasons.push_back(concat("Server ", server_name(seen, server.id),
+                                         " campaigns at once, because the setup makes it the first leader."));
   if (count > 1) sentences.reasons.push_back(links_sentence(seen) + ".");
   sentences.reasons.emplace_back("Each step delivers a message, fires a timeout or completes a disk write.");
   return sentences;

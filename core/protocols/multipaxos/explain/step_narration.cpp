@@ -209,8 +209,8 @@ when campaign.prepare(ballot, _, unanswered)
 
 when beat.send(ballot, decided slot)
 = {s} sends heartbeats for ballot {ballot}.
-- [{decided slot = 0}] They keep the others from starting phase 1.
-| They keep the others from starting phase 1, and tell them that the log is decided up to slot {decided slot}.
+- [{decided slot = 0}] They keep whoever follows that ballot from starting phase 1.
+| They keep whoever follows that ballot from starting phase 1, and say that the log is decided up to slot {decided slot}.
 
 when {message} {lines = 0}
 = {s} ignores {from}'s {message}.

@@ -61,8 +61,8 @@ constexpr StageText kLogStages[] = {
     {Stage::decided, "{s} commits {e}", "{s} commits {e} at index {i}.",
      "A majority of matchIndex values has reached an entry of its own term."},
     {Stage::decided_everywhere, "Committed everywhere", "{set} {has|have} committed {e}.",
-     "The leader's later messages carry its commit index, so every running member can apply the entries up "
-     "to index {i}."},
+     "The leader's later messages carry its commit index, so every running member can apply the entries at "
+     "least up to index {i}."},
 };
 
 constexpr StageText kReconfigurationStages[] = {

@@ -170,7 +170,7 @@ when change.track
 = [change.joint+] {s} appends a joint configuration at index {length}.
 = {s} appends a new configuration at index {length}.
 - [change.catch-up+] New servers receive the log without a vote, and become voters once they have caught up.
-| [change.joint+(voters)] Several voters change, so commits need a majority of the old voters and one of {voters}.
+| [change.joint+(voters)] Several voters change, so commits need a majority of the old voters and a majority of {voters}.
 | [change.joint!(voters)] Several voters change in one step, to {voters}, so two majorities need not overlap.
 | [change.joint-(voters)] At most one voter changes, so no joint configuration is needed. From now on {voters}
   {voters|votes|vote}.
@@ -511,13 +511,13 @@ when beat.on beat.retry(followers) beat.each(_all)
 
 when beat.send(term) beat.each(followers)
 = {s} sends heartbeats to {all(followers)}.
-- They tell the followers that the leader of term {term} is alive, which keeps them from starting an election.
+- They tell the followers that the leader of term {term} is alive, which keeps those in that term from starting an election.
 
 when beat.on(term) beat.each(followers)
 = {s} sends heartbeats to {all(followers)}.
-- [{decided}] Each is an empty AppendEntries. It restarts the follower's election timer, and carries commitIndex
+- [{decided}] Each is an empty AppendEntries. It restarts the election timer of a follower in the same term, and carries commitIndex
   {decided}.
-| Each is an empty AppendEntries, which restarts the follower's election timer.
+| Each is an empty AppendEntries, which restarts the election timer of a follower in the same term.
 
 when beat.on
 = {s}'s heartbeat timer fires.

@@ -236,12 +236,12 @@ when beat.disk+
 
 when beat.heartbeat(view, commit-number)
 = {s} sends heartbeats as the primary of view {view}.
-- They keep the backups from starting a view change, and carry commit-number {commit-number}.
+- They keep the backups in that view from starting a view change, and carry commit-number {commit-number}.
 
 when beat.commit(view, commit-number, _is new)
 = {s} is idle, so it sends Commit to the backups.
 - [{_is new}] No Prepare has carried commit-number {commit-number} to them yet.
-| It keeps them from starting a view change, and repeats commit-number {commit-number}.
+| It keeps those in its view from starting a view change, and repeats commit-number {commit-number}.
 
 when beat.recovering+
 = {s} asks the others again for help to recover.
