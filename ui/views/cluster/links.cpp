@@ -97,10 +97,17 @@ bool is_up(const Observation& observation, ServerId id) {
 }
 
 /// How much two servers have to do with each other: 1 when one running configuration holds both, less when
-/// only the sealed one before it does, 0 when neither does.
+/// only the sealed one before it does or one of them has never been a member, and otherwise 0.
 float kinship(const Observation& observation, ServerId a, ServerId b) {
   if (observation.configurations.size() < 2) return 1;
-  float best = 0;
+  // A server that an abandoned change has left outside is still on the network.
+  const auto is_outside = [&](ServerId id) {
+    const ServerView* server = server_of(observation, id);
+    return server != nullptr && server->role != Role::retired &&
+           std::none_of(observation.configurations.begin(), observation.configurations.end(),
+                        [&](const ConfigurationView& one) { return contains(set_of(one.members), id); });
+  };
+  float best = is_outside(a) || is_outside(b) ? 0.4f : 0;
   for (size_t i = observation.configurations.size() - 2; i < observation.configurations.size(); ++i) {
     const ConfigurationView& configuration = observation.configurations[i];
     const ServerSet members = set_of(configuration.members);
