@@ -99,8 +99,12 @@ struct MultiPaxosWording {
       if (slot) ++count;
       highest = std::max(highest, slot.ballot);
     }
-    set_text(view, promise_text(view.names, epoch_of(m.ballot), epoch_of(highest)),
-             concat(entry_count_text(count), " from slot ", m.report.from, " on", count == 0 ? "" : ", highest " + of(highest)));
+    // It does not report the slots that the candidate knows to be decided.
+    const std::string range =
+        count == 0 && m.report.from > 1 ? concat(" after slot ", m.report.from - 1) : "";
+    set_text(view, promise_text(view.names, epoch_of(m.ballot), epoch_of(highest)) + range,
+             concat(entry_count_text(count), " from slot ", m.report.from, " on",
+                    count == 0 ? "" : ", highest " + of(highest)));
   }
   void operator()(const Accept<Command>& m) const {
     const std::string label = label_of(m.entry.origin, m.entry.value.label());

@@ -65,13 +65,7 @@ inline void add_cluster_checks(KindChecks& checks) {
   using namespace claims;
   using enum ActionKind;
   checks.insert({
-      {&kJustResumed, PAXO_CHECK_THAT(std::any_of(w.record.actions.begin(), w.record.actions.end(),
-                                                  [&](const auto& one) {
-                                                    return one.second.kind == resume &&
-                                                           one.second.a == c.server && one.first <= w.event &&
-                                                           w.record.times_us[one.first] ==
-                                                               w.record.times_us[w.event];
-                                                  }))},
+      {&kJustResumed, PAXO_CHECK_THAT(contains(struck(w, resume), c.server))},
       {&kCrash, PAXO_CHECK_THAT((c.servers & ~struck(w, crash)) == 0)},
       {&kRestart, PAXO_CHECK_THAT((c.servers & ~struck(w, restart)) == 0)},
       {&kPause, PAXO_CHECK_THAT((c.servers & ~struck(w, pause)) == 0)},

@@ -116,7 +116,7 @@ TEST_CASE("story of the register: a server that is cut off waits, unless it read
                 {"A gives x=1 the timestamp 1·A.", "A acknowledges the write x=1.", "E does not have it."});
     act(reader, {"propose E get x"});
     if (protocol == "register")
-      check_reads(reader, {"get x waits at E.", "E cannot reach a quorum of 3."});
+      check_reads(reader, {"get x waits at E.", "E cannot exchange messages with a quorum of 3."});
     else
       check_reads(reader, {"E's answer to get x was stale."});
   }

@@ -116,6 +116,19 @@ TEST_CASE("story: rest names the servers that an abandoned change has left outsi
   check_tells({act_and_read(reader, {"heal all"}).back()}, {"F and G are not in "});
 }
 
+TEST_CASE("story: a step borrows no cause that it does not have") {
+  const auto check_omits = [](const Lines& lines, const char* words) {
+    for (const std::string& line : lines) CHECK_MESSAGE(line.find(words) == std::string::npos, line);
+  };
+  check_omits(scripted_story("raft", 1, {{400, "pause B"}, {401, "resume B"}, {402, "fire B election"}}),
+              "just resumed");
+  check_omits(scripted_story("raft", 1, {{1, "propose A x=1"}}), "leader change");
+  check_omits(scripted_story("vr", 1, {{400, "cut A>C,B>C"}}), "C gives up taking over. It was in");
+  StoryReader reader = settled_cluster("raft");
+  act_and_read(reader, {"partition A,B|C,D,E", "propose A p=1"});
+  check_omits(act_and_read(reader, {"wipe B"}), "not on its disk");
+}
+
 TEST_CASE("story: a server that outbids the ballot that it has promised is said to") {
   check_tells(
       scripted_story("omnipaxos", 3, {{400, "pause A"}}),

@@ -145,7 +145,7 @@ TEST_CASE("subjects: the low-water mark and the clean-up are steps") {
   CHECK(lab.value("Low-water mark 3, not decided here") == "before index 3");
   CHECK(lab.says("y=2, decided, shadow entry A#2"));
   for (int press = 0; press < 2; ++press) lab.press("Next");
-  CHECK(lab.headline() == "A, B, C, D and E have cleaned up A's shadow entries below 3.");
+  CHECK(lab.headline() == "A, B, C, D and E have cleaned up A's shadow entries with counters below 3.");
   CHECK_FALSE(lab.says("shadow entry A#2"));
 }
 

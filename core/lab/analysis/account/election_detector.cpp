@@ -334,11 +334,15 @@ void ElectionDetector::conclude(const ClusterChange& change, Milestones& found) 
     if (contains(waiting, one.starter) &&
         (best == nullptr || count_of(supporters(one)) >= count_of(supporters(*best))))
       best = &one;
+  // Where members lead in turn, the owner supports its epoch only once it has heard of it.
+  const auto is_supporting_owner = [&](const ServerFacts& server) {
+    return server.id == best->epoch.owner && server.facts.promised == best->epoch;
+  };
   if (best != nullptr)
     add({.stage = Stage::campaign_failed,
          .server = best->epoch.owner,
          .other = best->starter,
-         .servers = supporters(*best),
+         .servers = supporters(*best) | change.running_where(is_supporting_owner),
          .epoch = best->epoch,
          .detail = DefeatDetail{best->opponents, best->is_poll}},
         found);

@@ -76,8 +76,9 @@ void EntryDetector::conclude(const ClusterChange& change, const Epoch& leader, M
     const ServerSet holders = facts.holders(entry.index, entry.identity);
     entry.is_left_out = !contains(holders, leader.owner);
     if (!entry.is_left_out) entry.is_stuck = false;
-    const bool has_moved = entry.is_left_out && has_request(facts, leader.owner, entry.name.request);
-    if (!entry.is_decided && !entry.is_routine && holders != 0 && !has_moved)
+    // A leader that has proposed the request again at another index neither keeps nor lacks it.
+    if (!entry.is_decided && !entry.is_routine && holders != 0 &&
+        !(entry.is_left_out && has_request(facts, leader.owner, entry.name.request)))
       found.push_back(
           milestone_of(contains(holders, leader.owner) ? Stage::entry_kept : Stage::entry_left_out, entry,
                        leader.owner, holders));
@@ -239,7 +240,8 @@ void EntryDetector::observe_additions(const ClusterChange& change, const ServerF
     if (followed->is_routine || name.kind == EntryKind::change) continue;
     found.push_back(milestone_of(Stage::appended, *followed, server.id, 0));
     if (const auto proposal = proposals_.find(name.identity);
-        proposal != proposals_.end() && supersedes(server.facts.leads, proposal->second.leader))
+        proposal != proposals_.end() && proposal->second.leader &&
+        supersedes(server.facts.leads, proposal->second.leader))
       found.back().other = proposal->second.server;
   }
   log.decided = server.disk.decided;

@@ -107,7 +107,7 @@ inline constexpr ClaimKind kRefused{"{set} {has|have} refused"};
 inline constexpr ClaimKind kNoAnswer{"no answer has come from {set}"};
 inline constexpr ClaimKind kMoved{"{set} {has|have} moved to it"};
 inline constexpr ClaimKind kOnlyMoved{"only {set} {has|have} moved to it"};
-inline constexpr ClaimKind kLacksLogs{"its {leader}, {s}, does not get their logs"};
+inline constexpr ClaimKind kLacksLogs{"its {leader}, {s}, does not get enough of their logs"};
 inline constexpr ClaimKind kRecovering{"{set} {is|are} still recovering"};
 inline constexpr ClaimKind kCannotTakeOver{"{s} is down, and so cannot take over"};
 inline constexpr ClaimKind kWasInEpoch{"it was in {epoch} {b}"};
@@ -252,7 +252,7 @@ inline constexpr ClaimKind kNothingNew{"nothing new happens until you act"};
 inline constexpr ClaimKind kOnlyResends{"nothing new happens until you act"};
 inline constexpr ClaimKind kNothingMore{"nothing more happens until you act"};
 inline constexpr ClaimKind kNoLeaderLasts{
-    "no {leader} lasts: {set} keep taking over or starting {election}s"};
+    "no {leader} lasts: servers such as {set} keep taking over or starting {election}s"};
 inline constexpr ClaimKind kKeepsComingBack{"{set} keeps losing its place as {leader}, and winning it back"};
 inline constexpr ClaimKind kElectionsFail{"{set} {keeps|keep} starting {election}s that fail"};
 

@@ -11,7 +11,7 @@ namespace paxoscope::claims {
 inline constexpr ClaimKind kSafetyRule{"", rule};
 inline constexpr ClaimKind kCountsOnly{"it has counted only {set}, and needs {n}"};
 inline constexpr ClaimKind kCountsNobody{"it has counted no reply, and needs {n}"};
-inline constexpr ClaimKind kOutOfReach{"{set} cannot reach a quorum of {n}"};
+inline constexpr ClaimKind kOutOfReach{"{set} cannot exchange messages with a quorum of {n}"};
 inline constexpr ClaimKind kAllReachQuorum{"every running {leader} still reaches a quorum"};
 inline constexpr ClaimKind kNobodyServes{"no {leader} is running"};
 inline constexpr ClaimKind kRequestIsStuck{"still stuck"};

@@ -105,7 +105,6 @@ class ReasonWriter {
   Sentences addition() {
     const Stage stage = milestone_.stage;
     if (stage == Stage::campaign) uncounted_ballot();
-    if ((stage == Stage::campaign || stage == Stage::polled) && has_just_resumed()) say(claims::kJustResumed);
     if (stage == Stage::configuration_committed) removed_servers();
     if (stage == Stage::appended && milestone_.other != 0)
       said_.say(claims::kWaitedForLeader, {milestone_.other, milestone_.server}).about(milestone_.entry());
@@ -126,15 +125,6 @@ class ReasonWriter {
   }
   void add_quorum(ServerId id, QuorumUse use, Join join = Join::and_clause) {
     said_.add(quorum_size(facts_, id, use), join);
-  }
-
-  /// A timer that has expired during a pause fires at once, even if the leader's messages are waiting.
-  [[nodiscard]] bool has_just_resumed() const {
-    const Milestones& all = moment_.story.account().milestones();
-    return std::any_of(all.begin(), all.end(), [&](const Milestone& one) {
-      return one.time_us == milestone_.time_us && one.event <= milestone_.event && one.action() != nullptr &&
-             one.action()->kind == ActionKind::resume && one.action()->a == milestone_.server;
-    });
   }
 
   void obstacle_of_proposal() {
@@ -382,7 +372,9 @@ class ReasonWriter {
           .add(Join::but, claims::kHadJoinedHigher, {.server = server.id, .epoch = known});
       return;
     }
-    if (!supersedes(higher, known)) return;
+    // Unless it elects by ballots, a server whom nobody has told has raised the epoch itself.
+    const bool is_own = world_ != nullptr && milestone_.other == 0 && !world_->traits().has_ballot_election;
+    if (!supersedes(higher, known) || is_own) return;
     say(claims::kWasInEpoch)
         .add(Join::and_clause, claims::kLearnsOfEpoch, {.server = server.id, .epoch = higher});
     if (milestone_.other != 0) say(claims::kToldBy, Join::comma);

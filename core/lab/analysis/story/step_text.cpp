@@ -126,6 +126,14 @@ Sentences aside_sentence(const StepMoment& moment, const StageReader& reader, co
       (stage == Stage::appended && is_same_entry && leading.stage == Stage::proposed && view))
     return {};
   const ClaimValues values{.server = milestone.server, .index = milestone.index()};
+  const Action* action = leading.action();
+  if (stage == Stage::entry_overwritten && action != nullptr && action->kind == ActionKind::wipe) return {};
+  // A timer that has expired during a pause fires in the same event, whose title says so.
+  if (action != nullptr && action->kind == ActionKind::resume) {
+    if (stage == Stage::campaign || stage == Stage::polled)
+      return Sentences().say(claims::kJustResumed, values);
+    if (stage == Stage::stepped_down) return Sentences().say(claims::kDoesNotLead, values);
+  }
   if (stage == Stage::entry_overwritten && !moment.facts.server(milestone.server).is_running)
     return Sentences().say(claims::kLostInCrash, values).about(milestone.entry());
   if (stage == Stage::future_resolved && is_same_entry)
@@ -240,8 +248,6 @@ StepClaims claims_of_event(const StepMoment& moment, const StoryStep& step, cons
     if (milestone.stage == Stage::campaign_failed || milestone.stage == Stage::entry_stuck ||
         explains_aside(milestone.stage))
       said.reason.add(*particular_reason(moment, milestone));
-    if (milestone.stage == Stage::campaign || milestone.stage == Stage::polled)
-      said.reason.add(reason_addition(moment, milestone));
     if (milestone.stage == Stage::caught_up) said.reason.add(describe_repair(milestone));
   }
   return said;

@@ -15,7 +15,7 @@ StoryEnd::Kind Story::find_end() {
   if (now.event < run().event() || finder().replay().awaits_input()) return StoryEnd::Kind::open;
   if (finder().is_quiet() && !finder().awaits_message()) return StoryEnd::Kind::calm;
   // Editing is slow, and can also remove steps. So it is done at moments that depend on the run alone, and
-  // the end is the same wherever the user has been.
+  // the end does not depend on which earlier events the user has visited.
   if (now.event % kEventsPerCheck != 0 && !finder().has_just_passed_multiple_of(finder().calm_us()))
     return StoryEnd::Kind::open;
   edit();

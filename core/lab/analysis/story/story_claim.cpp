@@ -25,8 +25,7 @@ std::optional<std::string> stage_value(const Phrases& phrases, const Milestone& 
     const std::string_view type = milestone.as<ArrivalDetail>().message.type;
     return type.empty() ? "heartbeat" : std::string(type);
   }
-  if (key == "yields")
-    return milestone.as<StepDownDetail>().has_led ? "steps down" : "gives up its bid to lead";
+  if (key == "yields") return milestone.as<StepDownDetail>().has_led ? "steps down" : "gives up taking over";
   if (key == "lost") return milestone.as<LossDetail>().is_replaced ? "overwritten" : "deleted";
   if (key == "proposal")
     return (milestone.entry().kind == EntryName::Kind::command ? "the proposal " : "") +

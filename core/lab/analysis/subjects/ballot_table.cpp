@@ -111,7 +111,8 @@ PictureLine ballot_order(const Observation& seen, ServerId first_leader) {
         highest.owner == first_leader && highest.number == 1 && highest.configuration == 1;
     line.push_back({is_initial ? concat("is the only candidate, because the setup makes ",
                                         server_name(seen, first_leader),
-                                        " the first leader. The others stay at number 0 until they miss it.")
+                                        " the first leader. The others stay at number 0 until they miss it "
+                                        "while they are quorum-connected.")
                                : "is the only quorum-connected candidate."});
     return line;
   }

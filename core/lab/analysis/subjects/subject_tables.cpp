@@ -254,14 +254,15 @@ void add_quorum(const SubjectMoment& moment, SubjectPicture& picture) {
   const bool is_short = stage == Stage::entry_stuck || stage == Stage::campaign_failed;
   if (stage != Stage::appended && is_short != (tally.count < tally.needed)) return;
   const bool is_one = tally.count == 1;
+  const std::string share = concat(tally.count, " of ", tally.members),
+                    epoch =
+                        concat(moment.seen.words.epoch, " ", ballot_name(moment.seen.names, milestone.epoch));
   picture.quorum = {
       {.tone = tally.count >= tally.needed ? SpanTone::good : SpanTone::normal, .tally = tally},
-      {concat(tally.count, " of ", tally.members,
-              is_about_support ? concat(is_one ? " supports " : " support ",
-                                        ballot_name(moment.seen.names, milestone.epoch)
-                                            .insert(0, concat(moment.seen.words.epoch, " ")))
-                               : concat(is_one ? " has " : " have ", is_about_entry ? "it" : "this log"),
-              "."),
+      {stage == Stage::campaign_failed ? concat(server_name(moment.seen, teller),
+                                                " has received the support of ", share, " for ", epoch, ".")
+       : is_about_support              ? concat(share, is_one ? " supports " : " support ", epoch, ".")
+                          : concat(share, is_one ? " has " : " have ", is_about_entry ? "it." : "this log."),
        SpanTone::strong},
       {concat("A quorum is ", tally.needed, "."), SpanTone::faint}};
 }

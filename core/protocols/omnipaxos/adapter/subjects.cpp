@@ -76,7 +76,8 @@ constexpr StageText kFutureStages[] = {
     {Stage::mark_replicated, "{e} carries mark {n}", "{e} carries {o}'s low-water mark, {n}, to a quorum.",
      "The mark says that {o} has settled every future with a lower counter. It takes effect at each server "
      "that decides {e}."},
-    {Stage::shadow_cleaned, "Clean-up", "{set} {has|have} cleaned up {o}'s shadow entries below {n}.",
+    {Stage::shadow_cleaned, "Clean-up",
+     "{set} {has|have} cleaned up {o}'s shadow entries with counters below {n}.",
      "Every running member has decided {e}, which carries that low-water mark. No future waits for those "
      "shadow entries, and their commands stay in the log."},
 };

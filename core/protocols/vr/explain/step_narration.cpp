@@ -68,7 +68,7 @@ when change.view(previous view, view)
 - [vote.send {owner(epoch) = s}] A majority now wants the change, and {s} will be the new primary itself.
 | [vote.send] A majority now wants the change, so it sends its log to the new primary, {owner(epoch)}.
 | [{owner(epoch) = s}] It leaves the old view, and will be the new primary itself.
-| It leaves the old view. The new primary will be {owner(epoch)}.
+| It leaves the old view. The new view's primary is {owner(epoch)}.
 
 when collect.quorum+(logs, needed, logs from)
 = [^collect.on] {s} collects {from}'s log for view {epoch}, but needs more.
