@@ -19,12 +19,12 @@ struct SideWitness : Witness {
     });
   }
   /// Returns the servers that have taken over from another.
-  [[nodiscard]] std::vector<ServerId> successors() const {
+  [[nodiscard]] std::vector<ServerId> successors(TimeUs until_us = INT64_MAX) const {
     std::map<uint64_t, ServerId> takeovers;
     for (const auto& [id, states] : record.states)
       for (size_t i = 1; i < states.size(); ++i)
         if (states[i].facts.leads && states[i].facts.leads != states[i - 1].facts.leads &&
-            record.times_us[states[i].event] <= metrics.end_us)
+            record.times_us[states[i].event] <= std::min(metrics.end_us, until_us))
           takeovers[states[i].event] = id;
     std::vector<ServerId> found;
     ServerId leader = 0;
@@ -73,6 +73,7 @@ inline std::optional<bool> is_true_of_side(const SideWitness& w, const StoryClai
   if (is(kKeepsLeader)) return w.successors().empty();
   if (is(kTakesOver)) return w.successors() == std::vector{c.server};
   if (is(kChangesLeader, kChangesLeaderOnce)) return w.successors().size() == c.count;
+  if (is(kLater)) return w.successors(w.now_us - 1).empty();
   if (is(kKeepsChangingLeader)) return outcome == RunOutcome::unstable;
   if (is(kSendsAlone, kSends, kSendsToo)) return w.has_sent(c.server, c.count);
   if (is(kTransferTakes))

@@ -141,7 +141,7 @@ std::array<RunMetrics, 2> check_closing_sentence(Run& run) {
     if (is_stuck) continue;
     CHECK((says("downtime for clients") || says("a request waits")) == (metrics[side].downtime_us > 0));
     if (metrics[side].outcome == RunOutcome::recovers && !sides[side].is_in_gap())
-      CHECK(headline.starts_with("Recovered") == says("cannot decide"));
+      CHECK(headline.starts_with("Recovered") == (says("cannot decide") && !says("changes configuration")));
   }
   return metrics;
 }

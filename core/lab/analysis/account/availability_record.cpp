@@ -35,12 +35,12 @@ std::span<const DecidingSpan> AvailabilityRecord::spans_until(TimeUs time_us) co
   return {spans_.data(), static_cast<size_t>(end - spans_.begin())};
 }
 
-GapSummary AvailabilityRecord::gaps_until(TimeUs time_us) const {
+GapSummary summarize_gaps(std::span<const DecidingSpan> spans, TimeUs until_us) {
   GapSummary gaps;
-  for (const DecidingSpan& span : spans_until(time_us)) {
+  for (const DecidingSpan& span : spans) {
     if (!span.is_gap()) continue;
     ++gaps.count;
-    const TimeUs length_us = std::min(span.to_us, time_us) - span.from_us;
+    const TimeUs length_us = std::min(span.to_us, until_us) - span.from_us;
     gaps.longest_us = std::max(gaps.longest_us, length_us);
     gaps.total_us += length_us;
   }

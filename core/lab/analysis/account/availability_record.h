@@ -30,6 +30,9 @@ struct GapSummary {
   TimeUs total_us = 0;
 };
 
+/// Summarizes the gaps among `spans`. One that is still open at `until_us` counts until then.
+GapSummary summarize_gaps(std::span<const DecidingSpan> spans, TimeUs until_us);
+
 /// The servers' side of availability. The clients' side, how long their requests waited, is the downtime that
 /// DowntimeMeter measures. Either can occur without the other.
 class AvailabilityRecord {
@@ -41,8 +44,10 @@ class AvailabilityRecord {
 
   /// Returns the spans that have begun by `time_us`: at least one, without holes, and none of length 0.
   [[nodiscard]] std::span<const DecidingSpan> spans_until(TimeUs time_us) const;
-  /// Summarizes the gaps up to `time_us`, whatever ended them. One that is still open counts until then.
-  [[nodiscard]] GapSummary gaps_until(TimeUs time_us) const;
+  /// Summarizes the gaps up to `time_us`, whatever ended them.
+  [[nodiscard]] GapSummary gaps_until(TimeUs time_us) const {
+    return summarize_gaps(spans_until(time_us), time_us);
+  }
 
  private:
   std::vector<DecidingSpan> spans_ = {{.is_start_up = true}};

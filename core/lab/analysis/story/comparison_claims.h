@@ -31,6 +31,7 @@ inline constexpr ClaimKind kKeepsLeader{"keeps its leader"};
 inline constexpr ClaimKind kTakesOver{"{s} takes over"};
 inline constexpr ClaimKind kChangesLeader{"changes its leader {n} times"};
 inline constexpr ClaimKind kChangesLeaderOnce{"changes its leader once"};
+inline constexpr ClaimKind kLater{"later on"};
 inline constexpr ClaimKind kKeepsChangingLeader{"keeps changing its leader"};
 
 inline constexpr ClaimKind kLogsTransferred{"new servers get the log"};

@@ -72,6 +72,9 @@ Sentences outcome_clause(const Run& run, const ComparisonOutcome& outcome, size_
   add_gaps(said, record, run.now_us());
   add_waiting(said, side_of(run, side), metrics);
   add_leader(said, metrics, record, run.now_us());
+  if (metrics.outcome != RunOutcome::unstable && metrics.leader_changes > 0 &&
+      side_of(run, side).simulation().state().progress.elected_leader_changes() == 0)
+    said.add(Join::space, kLater);
   return said;
 }
 
@@ -130,7 +133,8 @@ Sentences outcome_claims(const ComparisonOutcome& outcome, size_t side, TimeUs n
   if (ending == RunOutcome::stuck) return Sentences().say(claims::kEndsDown);
   const AvailabilityRecord& record = outcome.account(side).availability();
   const GapSummary gaps = record.gaps_until(now_us);
-  if (ending != RunOutcome::recovers || gaps.count == 0 || record.spans_until(now_us).back().leader == 0)
+  if (ending != RunOutcome::recovers || gaps.count == 0 || record.spans_until(now_us).back().leader == 0 ||
+      is_gap_between_configurations(record.spans_until(now_us)))
     return {};
   return recovery_headline(gaps);
 }

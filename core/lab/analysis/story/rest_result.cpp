@@ -18,16 +18,6 @@ std::span<const DecidingSpan> recent_spans(const Story& story) {
   return spans;
 }
 
-GapSummary summarize_gaps(std::span<const DecidingSpan> spans) {
-  GapSummary gaps;
-  for (const DecidingSpan& span : spans) {
-    if (!span.is_gap()) continue;
-    ++gaps.count;
-    gaps.longest_us = std::max(gaps.longest_us, span.to_us - span.from_us);
-  }
-  return gaps;
-}
-
 }  // namespace
 
 Sentences recovery_headline(const GapSummary& gaps) {
@@ -62,7 +52,7 @@ void add_result(StepClaims& said, const Story& story, const Milestone& rest, con
       said.reason.say(kRepair).naming(repair_commands(*setting.repair, story.run().names()));
   }
   if (!is_lasting || spans.back().leader == 0) return;
-  const GapSummary gaps = summarize_gaps(spans);
+  const GapSummary gaps = summarize_gaps(spans, story.run().now_us());
   if (gaps.count == 0) return;
   if (!is_gap_between_configurations(spans)) said.headline = recovery_headline(gaps).add(said.headline);
   said.reason.say(gaps.count == 1 ? kGapLasted : kGapsLasted,

@@ -102,7 +102,10 @@ Result<std::vector<ToldMoment>> slides_of_comparison(Run& run, const StepChoice&
     run.seek_sides(stop->moment);
     ToldStep told;
     if (stop->is_rest) {
-      ComparisonOutcome outcome(story);
+      // The side that came to rest first may have had more gaps since.
+      ComparisonStory ended(run, 0);
+      ended.advance();
+      ComparisonOutcome outcome(ended);
       outcome.advance();
       const ProgressReport left = check_progress(run.world()), right = check_progress(run.beside()->world());
       told = {"How the two sides end", compare_outcomes(run, outcome, names, {&left, &right})};
