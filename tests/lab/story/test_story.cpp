@@ -106,8 +106,9 @@ TEST_CASE("story: one-way links are counted as such") {
 TEST_CASE("story: a step explains what would otherwise seem to contradict it") {
   check_tells(scripted_story("vr", 1, {{400, "pause C"}, {900, "resume C"}}), {"C has only just resumed"});
   check_tells(scripted_story("raft", 1, {{400, "cut A>C,B>C"}}), {"of A and B have not reached it."});
-  check_tells(scripted_story("multipaxos", 1, {{400, "isolate A"}, {1500, "heal all"}}),
-              {"A follows without a new promise, so its promise is still 1·A."});
+  check_tells(
+      scripted_story("multipaxos", 1, {{400, "crash B"}, {450, "fire C election"}, {1500, "restart B"}}),
+      {"B follows without a new promise, so its promise is still 1·A."});
 }
 
 TEST_CASE("story: rest names the servers that an abandoned change has left outside") {
