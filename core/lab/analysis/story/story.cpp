@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/run/experiment_file.h"
+
 namespace paxoscope {
 
 Story::Story(ObservedRun run, const SubjectCatalogue& catalogue) : account_(run, catalogue) {}
@@ -57,8 +59,12 @@ void Story::edit() {
                                                              : finder().now().event;
   const EditorInputs inputs{end_, account_.milestones().size(), rest_event};
   if (std::exchange(edited_, inputs) == inputs) return;
+  // A saved experiment's script holds the user's own actions.
+  const bool is_saved_experiment =
+      run().simulation() != nullptr && run().simulation()->scenario().topic == kOwnTopic;
   steps_ = edit_story(catalogue(), account_.milestones(),
-                      {end_, finder().now(), finder().settled(), finder().period_us(), finder().calm_us()});
+                      {end_, finder().now(), finder().settled(), finder().period_us(), finder().calm_us()},
+                      !is_saved_experiment);
   ++revision_;
 }
 

@@ -114,7 +114,7 @@ class StoryEditor {
   StoryEditor(Milestones milestones, const StoryEnd& end)
       : milestones_(std::move(milestones)), is_told_(milestones_.size(), true), end_(end) {}
 
-  std::vector<StoryStep> edit(const SubjectCatalogue& catalogue) {
+  std::vector<StoryStep> edit(const SubjectCatalogue& catalogue, bool shortens_script) {
     for (const Milestone& milestone : milestones_) {
       if (milestone.stage == Stage::leader_established) winners_[milestone.election] = milestone.epoch;
       if (milestone.stage == Stage::campaign_failed) failures_[milestone.election] = milestone;
@@ -132,7 +132,7 @@ class StoryEditor {
       choose_elections(episode, next != end ? next->time_us : end_.now.time_us);
       merge_similar(episode);
       drop_repetitions(episode);
-      shorten_script(episode);
+      if (shortens_script) shorten_script(episode);
       first = next;
     }
     shorten_comebacks();
@@ -411,7 +411,7 @@ class StoryEditor {
 }  // namespace
 
 std::vector<StoryStep> edit_story(const SubjectCatalogue& catalogue, Milestones milestones,
-                                  const StoryEnd& end) {
+                                  const StoryEnd& end, bool shortens_script) {
   // Only a missed round is found after a later event.
   for (auto next = milestones.begin(); next != milestones.end(); ++next)
     for (auto at = next; at != milestones.begin() && (at - 1)->event > at->event; --at)
@@ -420,7 +420,8 @@ std::vector<StoryStep> edit_story(const SubjectCatalogue& catalogue, Milestones 
   StoryEnd folded_end = end;
   const ServerSet proposers =
       catalogue.storyline == Storyline::one_value ? fold_ballots(milestones, folded_end) : 0;
-  std::vector<StoryStep> steps = StoryEditor(std::move(milestones), folded_end).edit(catalogue);
+  std::vector<StoryStep> steps =
+      StoryEditor(std::move(milestones), folded_end).edit(catalogue, shortens_script);
   if (proposers != 0) {
     Milestone& rest = steps.back().milestones.front();
     rest.servers = proposers;

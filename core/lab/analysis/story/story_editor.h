@@ -30,8 +30,8 @@ struct StoryEnd {
 ///
 /// An *episode* lasts from one action to the next; proposals do not count. Within an episode, the same thing
 /// at several servers is told once, and of a series of elections only the first, and the last if that one
-/// settles.
+/// settles. With `shortens_script`, most of a script's proposals are told only by their endings.
 std::vector<StoryStep> edit_story(const SubjectCatalogue& catalogue, Milestones milestones,
-                                  const StoryEnd& end);
+                                  const StoryEnd& end, bool shortens_script = true);
 
 }  // namespace paxoscope
