@@ -62,6 +62,11 @@ float interpolate(float x, std::initializer_list<ImVec2> points) {
   return previous.y;
 }
 
+bool is_side_by_side(const Slicer& scene) {
+  constexpr float kMinWidth = 560;
+  return scene.width() >= kMinWidth && scene.width() > scene.height();
+}
+
 void place_tool(Layout& layout, const Rect& area) {
   Slicer column(area);
   layout.tabs = column.top(kTabsHeight);
@@ -232,9 +237,19 @@ Layout lay_out(float width, float height, LayoutMode mode, bool with_subject_tab
   return layout;
 }
 
+SceneLayout lay_out_scene(const Rect& area, bool is_phone) {
+  Slicer body(area);
+  const Rect cluster = is_side_by_side(body) ? body.left(std::round(body.width() * 0.38f))
+                                             : body.top(std::round(body.height() * 0.52f));
+  body.left(is_phone ? 6 : 8);
+  body.right(is_phone ? 6 : 22);
+  body.top(is_phone ? 0 : 6);
+  body.bottom(is_phone ? 2 : 8);
+  return {cluster, body.rest()};
+}
+
 Layout lay_out_subject(float width, float height, const SubjectLayoutOptions& options) {
-  constexpr float kStripHeight = 52, kHeadlineHeight = 92, kLectureHeadlineHeight = 114,
-                  kMinSideBySideWidth = 560;
+  constexpr float kStripHeight = 52, kHeadlineHeight = 92, kLectureHeadlineHeight = 114;
   const Layout usual = lay_out(width, height);
   Layout layout;
   layout.view = usual.view;
@@ -259,21 +274,17 @@ Layout lay_out_subject(float width, float height, const SubjectLayoutOptions& op
     layout.stage = body.rest();
     return layout;
   }
-  if (body.width() >= kMinSideBySideWidth && body.width() > body.height()) {
-    if (!is_low)
-      layout.run.step =
-          body.top((layout.is_lecture ? kLectureHeadlineHeight : kHeadlineHeight) * layout.zoom);
-    layout.run.cluster = body.left(std::round(body.width() * 0.38f));
-  } else {
+  if (!is_side_by_side(body))
     layout.run.step = body.top(layout.phone ? kPhoneStep : kHeadlineHeight);
-    layout.run.cluster = body.top(std::round(body.height() * 0.52f));
-  }
-  if (options.with_actions) layout.actions = {body.rest().min, above_controls.max};
-  body.left(layout.phone ? 6 : 8);
-  body.right(layout.phone ? 6 : 22);
-  body.top(layout.phone ? 0 : 6);
-  body.bottom(layout.phone ? 2 : 8);
-  layout.stage = body.rest();
+  else if (!is_low)
+    layout.run.step = body.top((layout.is_lecture ? kLectureHeadlineHeight : kHeadlineHeight) * layout.zoom);
+  const SceneLayout scene = lay_out_scene(body.rest(), layout.phone);
+  layout.run.cluster = scene.cluster;
+  layout.stage = scene.table;
+  if (options.with_actions)
+    layout.actions = {is_side_by_side(body) ? ImVec2{scene.cluster.max.x, scene.cluster.min.y}
+                                            : ImVec2{scene.cluster.min.x, scene.cluster.max.y},
+                      above_controls.max};
   return layout;
 }
 

@@ -62,6 +62,14 @@ enum class LayoutMode : uint8_t {
 /// room for the tabs of the step-by-step views.
 Layout lay_out(float width, float height, LayoutMode mode = LayoutMode::one_run,
                bool with_subject_tabs = false);
+/// The two parts of one side's scene.
+struct SceneLayout {
+  Rect cluster;
+  Rect table;
+};
+/// Puts the cluster beside the table, or above it in an upright area.
+SceneLayout lay_out_scene(const Rect& area, bool is_phone);
+
 struct SubjectLayoutOptions {
   bool with_actions = false;  ///< A phone's sheet of actions is open.
   bool is_lecture = false;

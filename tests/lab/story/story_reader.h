@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "analysis/story/step_text.h"
-#include "analysis/story/story_cursor.h"
+#include "analysis/story/story_player.h"
 #include "base/text.h"
 #include "engine/run/run.h"
 #include "tests/required.h"
@@ -21,35 +21,33 @@ class StoryReader {
   static constexpr LogWindow kWindow{1, 64};
 
   explicit StoryReader(std::unique_ptr<Run> run)
-      : run_(std::move(run)),
-        cursor_(run_->simulation(), *run_->simulation().protocol().info().subjects, 0) {}
+      : run_(std::move(run)), player_(std::make_unique<StoryPlayer>(*run_)) {}
 
   Run& run() { return *run_; }
   const Story& story() {
-    cursor_.advance(UINT64_MAX);
-    return cursor_.story();
+    player_->advance();
+    return player_->story();
   }
   const StoryStep* current() {
     story();
-    return cursor_.current();
+    return player_->current();
   }
-  bool is_at_rest() { return current() != nullptr && current()->find(Stage::rest) != nullptr; }
+  bool is_at_rest() { return current() != nullptr && player_->is_at_rest(); }
 
   bool try_action(const std::string& action) {
     return run_->perform(required(parse_action(action))).has_value();
   }
   void next() {
     story();
-    const std::optional<StoryCursor::Place> place = cursor_.next({});
-    REQUIRE(place);
-    while (place->moment.time_us > run_->end_us()) REQUIRE(run_->extend());
-    cursor_.go_forward(*place, Subject::logs);
-    run_->seek(place->moment.event);
-    REQUIRE(run_->event() == place->moment.event);
+    const std::optional<StoryPlayer::Stop> stop = player_->next_stop();
+    REQUIRE(stop);
+    while (stop->moment.time_us > run_->end_us()) REQUIRE(run_->extend());
+    player_->go_forward(*stop, Subject::logs, std::bind_front(seek_moment, std::ref(*run_)));
+    REQUIRE(run_->event() == stop->moment.events[0]);
   }
   void back() {
     story();
-    run_->seek(cursor_.go_back({}).moment.event);
+    player_->go_back(std::bind_front(seek_moment, std::ref(*run_)));
   }
 
   /// Tells the current step.
@@ -67,7 +65,7 @@ class StoryReader {
 
  private:
   std::unique_ptr<Run> run_;
-  StoryCursor cursor_;
+  std::unique_ptr<StoryPlayer> player_;
 };
 
 }  // namespace paxoscope::story_test

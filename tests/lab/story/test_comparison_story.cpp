@@ -108,7 +108,7 @@ void check_spans(const Run& side, std::span<const DecidingSpan> spans) {
 /// of the strip or of Metrics. Returns the metrics of both sides.
 std::array<RunMetrics, 2> check_closing_sentence(Run& run) {
   using namespace story_test;
-  ComparisonStory story(run, 0);
+  StoryPlayer story(run);
   story.advance();
   ComparisonOutcome outcome(story);
   outcome.advance();
@@ -166,7 +166,7 @@ void check_table(const Run& run, uint64_t seed) {
 }
 
 /// Asks at the user's last action, and compares the key with what each side has done by rest.
-void check_prediction(Run& run, const ComparisonStory& story) {
+void check_prediction(Run& run, const StoryPlayer& story) {
   if (run.journal().empty()) return;
   const ComparedMoment rest{0, {run.event(), run.beside()->event()}};
   run.seek(run.journal().back().after_event + 1);
@@ -196,9 +196,9 @@ TEST_CASE(
     std::string done;
     for (const JournalEntry& entry : run->journal()) done += concat(" ", format_action(entry.action), ";");
     INFO("seed ", seed, ", ", run->options().protocol, " and ", run->beside()->options().protocol, ":", done);
-    ComparisonStory story(*run, 0);
+    StoryPlayer story(*run);
     story.advance();
-    while (story.stops({}).back().moment.time_us > run->end_us()) REQUIRE(run->extend());
+    while (story.stops().back().moment.time_us > run->end_us()) REQUIRE(run->extend());
     story.advance();
     for (const size_t side : {0U, 1U}) {
       const std::unique_ptr<Run> own = alone(side_of(*run, side));
@@ -206,12 +206,11 @@ TEST_CASE(
       single.advance();
       REQUIRE(outline(single) == outline(story.story(side)));
     }
-    const std::vector<ComparisonStory::Stop> stops = story.stops({});
+    const std::span<const StoryPlayer::Stop> stops = story.stops();
     std::array<size_t, 2> visited = {};
     for (size_t i = 0; i < stops.size(); ++i) {
-      run->seek_sides(stops[i].moment);
-      story.set_at_rest(stops[i].is_rest);
-      REQUIRE(story.count_passed(stops) == i + 1);
+      story.go_forward(stops[i], Subject::logs, std::bind_front(seek_moment, std::ref(*run)));
+      REQUIRE(story.passed().size() == i + 1);
       for (const size_t side : {0U, 1U}) {
         const Run& own = side_of(*run, side);
         CHECK(own.simulation().now_us() <= stops[i].moment.time_us);
@@ -243,7 +242,7 @@ std::string closing_sentence_after(std::initializer_list<TimedAction> actions) {
     text += concat("[[step]]\nat = '", time_ms, "ms'\ndo = '", action, "'\n");
   const std::unique_ptr<Run> run = required(Run::create(required(load_scenario(text, "test")), {}));
   run->run_to_end();
-  ComparisonStory story(*run, 0);
+  StoryPlayer story(*run);
   story.advance();
   ComparisonOutcome outcome(story);
   outcome.advance();
@@ -364,10 +363,10 @@ TEST_CASE(
 
     std::vector<std::string> expected, titles;
     if (has_two_sides) {
-      ComparisonStory story(*run, 0);
+      StoryPlayer story(*run);
       story.advance();
       TimeUs last_us = -1;
-      for (const ComparisonStory::Stop& stop : story.stops({})) {
+      for (const StoryPlayer::Stop& stop : story.stops()) {
         if (std::exchange(last_us, stop.moment.time_us) == stop.moment.time_us && !stop.is_rest) continue;
         run->seek_sides({stop.moment.time_us});
         expected.push_back(states_of(*run));

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/story/comparison_story.h"
+#include "analysis/story/story_player.h"
 #include "analysis/subjects/describe_subject.h"
 #include "engine/link/link.h"
 #include "tests/lab/story/story_reader.h"

@@ -292,6 +292,16 @@ TEST_CASE("subjects: one Undo takes back a replacement") {
   CHECK(lab.app.run()->journal().empty());
 }
 
+TEST_CASE("subjects: Back from the user's own action shows the step that they had read") {
+  Lab lab;
+  for (const char* label : {"Crash the leader", "Next"}) lab.press(label);
+  const std::string read = lab.headline();
+  lab.act_on("Crash", "C");
+  CHECK(lab.headline() == "Server C crashes.");
+  lab.press("Back");
+  CHECK(lab.headline() == read);
+}
+
 TEST_CASE("subjects: any other run opens in Everything, unless its link names a view that it has") {
   Shown shown("leader-crash", 0, 1440);
   CHECK(shown.find("View: Everything")->state == 1);

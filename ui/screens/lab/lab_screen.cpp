@@ -415,7 +415,7 @@ bool LabScreen::analyse(const Layout& layout) {
                              !has_open_question(make_frame()) && !subjects_.vote().is_open();
   const bool playing = player_.playback().playing();
   const bool wants_repair = (workspace_.shows_tool(layout) && workspace_.shows_panel(PanelId::progress)) ||
-                            subjects_.told().wants_repair;
+                            (view() && subjects_.view().told().wants_repair);
   const bool is_busy = analysis_.update(run->simulation(), playing, shows_verdict, wants_repair);
   return (compares() &&
           comparison_.analysis().update(run->beside()->simulation(), playing, shows_verdict, wants_repair)) ||
@@ -429,7 +429,7 @@ void LabScreen::announce_event() {
     return;
   if (view()) {
     // A step can change without the event, because the last one may share it.
-    const ToldStep& told = subjects_.told();
+    const ToldStep& told = subjects_.view().told();
     std::string words = concat(told.headline, " ", told.reason, told.remark.empty() ? "" : " ", told.remark);
     const bool is_new = std::exchange(announced_step_text_, words) != words;
     if (std::exchange(announced_event_, event.number) != event.number || (is_new && !shell_.notice.visible()))
@@ -601,12 +601,9 @@ void LabScreen::apply_to_player(const PlayerCommand& command) {
   for (size_t undone = 1; undone < joint && run->journal().size() + undone == actions; ++undone)
     player_.apply(command, shell_);
   if (std::holds_alternative<cmd::Perform>(command) && run != nullptr && !run->journal().empty() &&
-      run->journal().back().after_event + 1 == run->event()) {
-    subjects_.set_follows(true);
-    subjects_.follow_to(run->event());
-    subjects_.arrive(run->event() - 1, run->event());
-  }
-  if (std::holds_alternative<cmd::Undo>(command) && run != nullptr) subjects_.follow_to(run->event());
+      run->journal().back().after_event + 1 == run->event())
+    subjects_.show_action();
+  if (std::holds_alternative<cmd::Undo>(command)) subjects_.follow_step();
   // A run pauses at its first violation, but a counterexample continues until the damage shows.
   const std::optional<Diagnosis>& diagnosis = debugger_.state().diagnosis;
   if (std::holds_alternative<cmd::ToEnd>(command) && diagnosis && run != nullptr && !run->at_pause() &&
@@ -643,11 +640,11 @@ void LabScreen::apply_to_view(const ViewCommand& command) {
                  [&](const cmd::StepStory& step) { step_story(step.backwards); },
                  [&](const cmd::ShowStoryStep& step) {
                    apply(cmd::SeekEvent{step.event});
-                   subjects_.follow_to(step.event);
+                   subjects_.follow_step();
                  },
                  [&](const cmd::FollowStory& follow) {
                    subjects_.set_follows(follow.follows);
-                   if (source != nullptr) subjects_.follow_to(source->event());
+                   subjects_.follow_step();
                  },
                  [&](const cmd::AskClass&) {
                    if (!workspace_.presenting || !view()) return;
@@ -730,20 +727,22 @@ void LabScreen::step_story(bool backwards) {
   player_.play(false);
   subjects_.stop_telling();
   if (!backwards) {
-    if (!subjects_.finish_motion()) ++presses_;
+    if (!subjects_.view().finish_motion()) ++presses_;
     return;
   }
-  if (ComparisonView* comparison = subjects_.comparison()) {
-    presses_ = 0;
-    comparison->go_back(subjects_.choice());
-    return player_.follow_run();
-  }
+  presses_ = 0;
   // A clicker alone leads through all demonstrations, and back.
   if (Run* run = player_.simulator(); subjects_.is_at_opening() && runs_.previous().undo_restores(*run) &&
                                       runs_.previous().top()->scenario().topic == kDemonstrationTopic &&
                                       runs_.previous().top()->scenario().title != run->scenario().title)
     return apply_to_simulation(cmd::RestoreRun{}, *run);
-  if (!subjects_.invites()) apply(cmd::SeekEvent{subjects_.go_back()});
+  if (!subjects_.invites()) subjects_.go_back(std::bind_front(&LabScreen::seek, this));
+}
+
+void LabScreen::seek(const ComparedMoment& moment) {
+  if (!compares()) return apply(cmd::SeekEvent{moment.events[0].value_or(0)});
+  player_.simulator()->seek_sides(moment);
+  player_.follow_run();
 }
 
 bool LabScreen::follow_presses() {
@@ -751,10 +750,9 @@ bool LabScreen::follow_presses() {
   if (presses_ == 0) return false;
   const uint32_t later_presses = presses_ - 1;
   const bool is_telling = subjects_.is_telling();
-  ComparisonView* comparison = subjects_.comparison();
   if (const size_t due = subjects_.due_demonstration(selection_); due != 0)
     demonstrate(due);
-  else if (!(comparison != nullptr ? reach_next_stop(*comparison) : reach_next_step()))
+  else if (!reach_next_stop())
     return true;
   if (is_telling) subjects_.resume_telling();
   presses_ = later_presses;
@@ -769,32 +767,22 @@ bool LabScreen::lasts_until(TimeUs time_us) {
   return false;
 }
 
-bool LabScreen::reach_next_step() {
+bool LabScreen::reach_next_stop() {
   constexpr uint64_t kEventsPerFrame = 1000;
-  const std::optional<StoryCursor::Place> place = subjects_.next_place();
-  if (!place) return false;
+  const std::optional<StoryPlayer::Stop> stop = subjects_.view().player().next_stop();
+  if (!stop) return false;
   if (Run* run = player_.simulator()) {
-    if (!lasts_until(place->moment.time_us)) return false;
+    if (!lasts_until(stop->moment.time_us)) return false;
     // A distant step is computed over several frames, while the view stays where it is.
     if (const uint64_t known = run->simulation().last_event();
-        place->moment.event > known + kEventsPerFrame) {
+        !compares() && stop->moment.events[0] > known + kEventsPerFrame) {
       const uint64_t position = run->event();
       run->seek(known + kEventsPerFrame);
       run->seek(position);
       if (run->simulation().last_event() > known) return false;
     }
   }
-  subjects_.go_forward(*place);
-  apply(cmd::SeekEvent{place->moment.event});
-  return true;
-}
-
-bool LabScreen::reach_next_stop(ComparisonView& comparison) {
-  const std::optional<ComparisonStory::Stop> stop = comparison.next_stop(subjects_.choice());
-  if (!stop || !lasts_until(stop->moment.time_us)) return false;
-  comparison.go_forward(*stop);
-  player_.follow_run();
-  subjects_.follow_to(player_.simulator()->event());
+  subjects_.go_forward(*stop, std::bind_front(&LabScreen::seek, this));
   return true;
 }
 

@@ -116,9 +116,9 @@ class LabScreen final : public AppScreen {
   void step_story(bool backwards);
   /// Carries out a press of Next, or one frame's share of it. Returns whether presses are left.
   bool follow_presses();
-  /// These two move to the next step, if it can be reached in this frame. They return whether they have.
-  bool reach_next_step();
-  bool reach_next_stop(ComparisonView& comparison);
+  /// Moves to the next stop, if it can be reached in this frame. Returns whether it has.
+  bool reach_next_stop();
+  void seek(const ComparedMoment& moment);
   /// Makes the run last until `time_us`, over several frames if need be. Returns whether it does already.
   bool lasts_until(TimeUs time_us);
   /// Doubles the simulation's duration. Returns false, after saying why, if that is not possible.

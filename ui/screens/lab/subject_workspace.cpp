@@ -4,29 +4,17 @@
 #include <utility>
 
 #include "base/text.h"
+#include "engine/file/lesson_text.h"
 #include "engine/run/experiment_file.h"
 #include "ui/chrome/control_bar.h"
 #include "ui/kit/bar_button.h"
 #include "ui/kit/magnified.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/step_bar.h"
+#include "ui/screens/player/scene_painter.h"
 
 namespace paxoscope::ui {
 namespace {
-
-/// Says in the last column of a table of logs who answers clients, and who is cut off from that server.
-void add_standing_notes(const Phrases& phrases, const ClusterStanding& standing, PictureTable& table) {
-  if (standing.leader == 0 || table.columns.empty() || !table.columns.back().heading.empty()) return;
-  const ServerSet cut_off =
-      standing.members & standing.network.running() & ~standing.network.peers_of(standing.leader);
-  for (PictureTable::Row& row : table.rows) {
-    const ServerSet servers = row.cells.front().front().servers;
-    if (servers == server_bit(standing.leader))
-      row.cells.back() = {{"Answers clients", PictureSpan::Tone::good}};
-    else if ((servers & ~cut_off) == 0)
-      row.cells.back() = {{"Cut off from " + phrases.name(standing.leader), PictureSpan::Tone::faint}};
-  }
-}
 
 /// Returns whether the start can offer the ready-made comparisons where a story has its strip.
 bool has_room_for_comparisons(const Layout& layout) {
@@ -58,13 +46,18 @@ const SubjectCatalogue* recorded_subjects(const Recording& recording) {
 void SubjectWorkspace::open(std::optional<Subject> subject) {
   subject_ = has_subjects() ? subject : std::nullopt;
   sheet_ = PhoneSheet::none;
-  followed_event_.reset();
-  arrival_.reset();
-  scene_.finish_motion();
   pace_.stop();
   if (!subject_) vote_.close();
-  if (cursor_) cursor_->forget_moves();
   if (subject_ && !has(*subject_)) subject_ = catalogue_->subjects.front().subject;
+  if (!view_) return;
+  view_->stand_still();
+  view_->player().forget_moves();
+  view_->player().choose(choice());
+}
+
+void SubjectWorkspace::set_follows(bool follows) {
+  follows_ = follows;
+  if (view_) view_->player().choose(choice());
 }
 
 void SubjectWorkspace::open_likeliest() {
@@ -80,23 +73,23 @@ void SubjectWorkspace::open_likeliest() {
 }
 
 void SubjectWorkspace::attach(const RunSource* source) {
-  run_ = source != nullptr ? source->simulator() : nullptr;
-  recording_ = source != nullptr ? source->recording() : nullptr;
-  catalogue_ = recording_ != nullptr ? recorded_subjects(*recording_) : subjects_of(run_);
+  Run* run = source != nullptr ? source->simulator() : nullptr;
+  const Recording* recording = source != nullptr ? source->recording() : nullptr;
+  run_ = run;
+  catalogue_ = recording != nullptr ? recorded_subjects(*recording) : subjects_of(run_);
   demonstration_ = run_ != nullptr ? find_demonstration(run_->scenario()) : nullptr;
   // An old link may hold a demonstration with a protocol that it was not written for.
   if (demonstration_ != nullptr && demonstration_->storyline != demonstrations().front().storyline)
     demonstration_ = nullptr;
-  cursor_.reset();
-  described_.reset();
-  comparison_.reset();
+  view_ = !has_subjects()  ? nullptr
+          : run != nullptr ? std::make_unique<StoryView>(*run, StepChoice())
+                           : std::make_unique<StoryView>(*recording, *catalogue_);
+  decisions_ = {};
   vote_.close_all();
-  if (run_ != nullptr && run_->beside() != nullptr && has_subjects())
-    comparison_.emplace(*source->simulator(), choice().first_us);
-  open(subject_);
   // A demonstration keeps to its own subject until the user takes part.
   follows_ = demonstration_ == nullptr || demonstration_ == &demonstrations().front() ||
-             !run_->journal().empty() || comparison_;
+             !run_->journal().empty() || run_->beside() != nullptr;
+  open(subject_);
 }
 
 StepChoice SubjectWorkspace::choice() const {
@@ -111,20 +104,15 @@ StepChoice SubjectWorkspace::choice() const {
   return choice;
 }
 
-StoryCursor& SubjectWorkspace::cursor() {
-  return cursor_ ? *cursor_ : cursor_.emplace(observed(), *catalogue_, choice().first_us);
-}
-
 bool SubjectWorkspace::work(bool is_playing) {
   // The verdict on progress plays as many events in a frame.
   constexpr uint64_t kEventsWhilePaused = 1000, kEventsWhilePlaying = 400;
-  const uint64_t events = is_playing ? kEventsWhilePlaying : kEventsWhilePaused;
-  return subject_ && (comparison_ ? comparison_->work(events / 2) : !cursor().advance(events));
+  return subject_ && view_->work(is_playing ? kEventsWhilePlaying : kEventsWhilePaused);
 }
 
 bool SubjectWorkspace::invites() const {
   const Demonstration& start = demonstrations().front();
-  if (comparison_ || demonstration_ != &start || subject_ != start.subject || !run_->journal().empty())
+  if (demonstration_ != &start || subject_ != start.subject || compares() || !run_->journal().empty())
     return false;
   const World& world = run_->world();
   if (world.futures().made() < run_->scenario().steps.size()) return false;
@@ -136,230 +124,160 @@ bool SubjectWorkspace::invites() const {
 size_t SubjectWorkspace::due_demonstration(const Selection& selection) const {
   const std::span<const Demonstration> all = demonstrations();
   // Once the user has acted, or is about to, it is their own experiment.
-  if (comparison_ || demonstration_ == nullptr || !run_->journal().empty() || selection.picker.waits() ||
-      (demonstration_ == &all.front() ? !invites() : stage_ != Stage::rest))
+  if (compares() || demonstration_ == nullptr || !run_->journal().empty() || selection.picker.waits() ||
+      (demonstration_ == &all.front() ? !invites() : !view_->is_at_rest()))
     return 0;
   for (auto i = static_cast<size_t>(demonstration_ - all.data()) + 1; i < all.size(); ++i)
     if (has(all[i].subject)) return i;
   return 0;
 }
 
-void SubjectWorkspace::follow_to(uint64_t event) {
-  followed_event_ = event;
+void SubjectWorkspace::follow_step() {
+  if (!subject_) return;
+  view_->follow_step();
   resting_pointer_ = ImGui::GetIO().MousePos;
   sheet_ = PhoneSheet::none;  // It covers the step's picture.
 }
 
-void SubjectWorkspace::go_forward(const StoryCursor::Place& place) {
-  cursor().go_forward(place, *subject_);
-  follow_to(place.moment.event);
-  arrival_ = Arrival{observed().event(), place.moment.event, true};
-  described_.reset();
+void SubjectWorkspace::show_action() {
+  set_follows(true);
+  follow_step();
+  if (subject_) view_->arrive_at_action();
 }
 
-bool SubjectWorkspace::finish_motion() {
-  if (comparison_) return comparison_->finish_motion();
-  const bool was_moving = scene_.is_moving() && arrival_ && arrival_->is_by_next;
-  scene_.finish_motion();
-  return was_moving;
+void SubjectWorkspace::go_forward(const StoryPlayer::Stop& stop, const StoryPlayer::Seek& seek) {
+  const StoryPlayer::Events from = view_->player().events();
+  view_->player().go_forward(stop, *subject_, seek);
+  view_->arrive(from);
+  follow_step();
+  read_headline_.clear();
+}
+
+void SubjectWorkspace::go_back(const StoryPlayer::Seek& seek) {
+  view_->player().advance(0);
+  const std::optional<Subject> left = view_->player().go_back(seek);
+  follow_step();
+  if (!left) return;
+  view_->stand_still();
+  if (follows_) subject_ = left;
 }
 
 bool SubjectWorkspace::start_telling() {
-  if (!subject_ || is_at_rest()) return false;
-  const std::optional<StoryCursor::Place> place = comparison_ ? std::nullopt : next_place();
-  if (place && place->moment.event == observed().event() && !invites() && strip_.steps_ahead == 0)
+  if (!subject_ || view_->is_at_rest()) return false;
+  const std::optional<StoryPlayer::Stop> next = view_->player().next_stop();
+  if (next && next->is_rest && next->moment.events[0] == view_->player().events()[0] && !invites() &&
+      next->steps[0]->event < view_->player().events()[0])
     return false;
   pace_.start();
   return true;
 }
 
 bool SubjectWorkspace::wants_next(double now_s, float speed) {
-  if (is_at_rest()) pace_.stop();
-  return pace_.is_on() && pace_.advance(now_s, speed) && !is_moving();
+  if (!subject_ || view_->is_at_rest()) pace_.stop();
+  return pace_.is_on() && pace_.advance(now_s, speed) && !view_->is_moving();
 }
 
 ClassVote::Place SubjectWorkspace::vote_place() const {
-  return {observed().event(), comparison_ ? run_->beside()->event() : 0, is_at_rest()};
+  const StoryPlayer::Events events = view_->player().events();
+  return {events[0], events[1], view_->is_at_rest()};
 }
 
 void SubjectWorkspace::toggle_vote() {
-  const std::optional<Prediction>& offered = prediction();
-  if (!offers_vote() || !offered) return vote_.close();
+  if (!offers_vote() || !prediction_) return vote_.close();
   pace_.stop();
-  vote_.begin(*offered, vote_place());
-  vote_revision_ = observed().revision();
+  vote_.begin(*prediction_, vote_place());
+  vote_revision_ = view_->player().story().run().revision();
   vote_actions_ = run_ != nullptr ? run_->journal().size() : 0;
-}
-
-uint64_t SubjectWorkspace::go_back() {
-  arrival_.reset();
-  resting_pointer_ = ImGui::GetIO().MousePos;
-  const StoryCursor::Place place = cursor().go_back(only_subject());
-  followed_event_.reset();
-  if (!place.has_view)
-    follow_to(place.moment.event);
-  else if (follows_)
-    subject_ = place.view;
-  return place.moment.event;
 }
 
 void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress, const Repair* repair,
                                BesideLab& beside, const Layout& layout, const Shell& shell) {
   if (!subject_) return;
-  if (!comparison_) {
-    refresh_run(player, progress, repair, layout, shell);
-  } else if (comparison_->refresh({choice(),
-                                   beside.names(),
-                                   {progress, beside.analysis().report()},
-                                   !shell.reduced_motion,
-                                   shell.now_s})) {
-    const ToldStep& told = comparison_->told();
-    if (follows_ && told.subject && has(*told.subject)) subject_ = told.subject;
-    pace_.begin_reading(told.headline.size() + told.reason.size() + told.remark.size());
-    is_at_opening_ = false;
-  }
+  view_->player().choose(choice());
+  const bool is_playing = player.playback().playing();
+  is_at_opening_ = demonstration_ != nullptr && !compares() && run_->journal().empty() &&
+                   run_->now_us() <= demonstration_->opens_us &&
+                   run_->simulation().situation().world.next_event_us() > demonstration_->opens_us;
+  const bool is_new = view_->refresh(
+      {.subject = *subject_,
+       .names = beside.names(),
+       .reports = {progress, beside.analysis().report()},
+       .repair = repair,
+       .narration = player.narration(),
+       .table_height = layout.run.step.width() > 0 ? layout.stage.height() / scale() / layout.zoom : 0,
+       .is_playing = is_playing,
+       .is_start = invites(),
+       .is_opening = is_at_opening_,
+       .has_motion = !shell.reduced_motion,
+       .now_s = shell.now_s});
+  subject_ = view_->subject();
+  if (is_new) describe(beside.names(), is_playing);
+  strip_.read_share = pace_.is_on() && !shell.reduced_motion ? pace_.share() : 1;
   // An action changes the future that the class has voted on.
-  if (vote_revision_ != observed().revision() || (run_ != nullptr && vote_actions_ != run_->journal().size()))
+  if (vote_revision_ != view_->player().story().run().revision() ||
+      (run_ != nullptr && vote_actions_ != run_->journal().size()))
     vote_.close_all();
   layout.is_lecture ? vote_.follow(vote_place()) : vote_.close();
 }
 
-void SubjectWorkspace::refresh_run(RunPlayer& player, const ProgressReport* progress, const Repair* repair,
-                                   const Layout& layout, const Shell& shell) {
-  const ObservedRun run = observed();
-  cursor().advance(0);
-  const StoryStep* step = invites() ? nullptr : cursor().current();
-  if (followed_event_ != run.event()) followed_event_.reset();
-  if (followed_event_ && step != nullptr) {
-    followed_event_.reset();
-    const std::optional<Subject> shown = tell_step(cursor().story(), *step, {player.observation()}).subject;
-    // The user's own action leaves them in a view that has something to say about it.
-    const Milestone& leading = leading_milestone(*catalogue_, *step, subject_);
-    const bool stays = kind_of(*step) == StepKind::action && belongs_to(*catalogue_, leading, *subject_);
-    if (follows_ && shown && !stays) subject_ = shown;
-  }
-  if (arrival_ && (arrival_->to != run.event() || player.playback().playing())) arrival_.reset();
-  const size_t max_rows = layout.run.step.width() > 0
-                              ? rows_that_fit(layout.stage.height() / scale() / layout.zoom, *subject_)
-                              : SIZE_MAX;
-  const Moment moment{run.revision(),
-                      cursor().story().revision(),
-                      run.event(),
-                      step,
-                      *subject_,
-                      follows_,
-                      player.window().first,
-                      player.window().count,
-                      player.playback().playing(),
-                      max_rows};
-  if (std::exchange(described_, moment) != moment || (told_.wants_progress && progress != nullptr) ||
-      (told_.wants_repair && repair != nullptr)) {
-    is_at_opening_ = demonstration_ != nullptr && run_->journal().empty() &&
-                     run_->now_us() <= demonstration_->opens_us &&
-                     run_->simulation().situation().world.next_event_us() > demonstration_->opens_us;
-    const std::string headline = told_.headline;
-    tell(player, step, progress, repair);
-    describe_scene(player, step, max_rows);
-    list_steps();
-    prediction_ = is_at_rest() || player.playback().playing()
-                      ? std::nullopt
-                      : predict(cursor().story(), player.observation(), *subject_);
-    if (headline != told_.headline || (arrival_ && !arrival_->has_begun))
-      pace_.begin_reading(told_.headline.size() + told_.reason.size() + told_.remark.size());
-  }
-  if (!arrival_ || shell.reduced_motion) scene_.finish_motion();
-  if (arrival_ && !std::exchange(arrival_->has_begun, true) && !shell.reduced_motion) scene_.start_motion();
-  scene_.advance(shell.now_s, player.observation());
-  strip_.read_share = pace_.is_on() && !shell.reduced_motion ? pace_.share() : 1;
-}
-
-void SubjectWorkspace::tell(RunPlayer& player, const StoryStep* step, const ProgressReport* progress,
-                            const Repair* repair) {
-  const ObservedRun run = observed();
-  const Observation& seen = player.observation();
-  const Milestone* leading = step != nullptr ? &leading_milestone(*catalogue_, *step, subject_) : nullptr;
-  stage_ = leading != nullptr ? std::optional(leading->stage) : std::nullopt;
-  // A heartbeat's sentence is not worth reading while the run plays, or where the user has only stopped to
-  // act.
-  const std::vector<OriginRecord>& origins = run.timeline().origins;
-  const bool is_idle =
-      seen.event.title.empty() || (!catalogue_->has_leader() && invites()) ||
-      (seen.event.heartbeat &&
-       (player.playback().playing() || is_at_opening_ ||
-        (run.event() + 1 < origins.size() && origins[run.event() + 1].kind == EventKind::action)));
-  tells_heartbeat_ = step == nullptr && seen.event.heartbeat && !is_idle;
-  if (step != nullptr)
-    told_ = tell_step(cursor().story(), *step, {seen, player.narration(), subject_, progress, repair});
-  else if (is_idle)
-    told_ = {state_headline(seen)};
-  else
-    told_ = {seen.event.title, seen.event.reasons.empty() ? seen.event.subtitle : seen.event.reasons};
-  if (demonstration_ == &demonstrations().front() ? invites() && is_idle
-                                                  : is_at_opening_ && has(demonstration_->subject))
-    if (std::string introduction =
-            demonstration_->script(static_cast<uint32_t>(run_->scenario().world.servers.size())).introduction;
-        !introduction.empty())
-      told_.reason = std::move(introduction);
-}
-
-std::optional<uint64_t> SubjectWorkspace::previous_event(const StoryStep* step) {
-  if (arrival_) return arrival_->from;
-  if (step == nullptr || step->event == 0) return std::nullopt;
-  const std::vector<const StoryStep*> passed = cursor().passed(only_subject());
-  const auto earlier =
-      std::find_if(passed.rbegin(), passed.rend(), [&](const StoryStep* other) { return other != step; });
-  return earlier != passed.rend() && kind_of(*step) != StepKind::action ? (*earlier)->event : step->event - 1;
-}
-
-void SubjectWorkspace::describe_scene(const RunPlayer& player, const StoryStep* step, size_t max_rows) {
-  const ObservedRun run = observed();
-  const Observation& seen = player.observation();
-  const bool is_rest = stage_ == Stage::rest;
-  std::vector<ServerSet> mergeable;
-  if (invites())
-    mergeable = {~ServerSet{0}};
-  else if (seen.servers.size() > max_rows)
-    mergeable = cursor().alike_servers();
-  const bool is_told = step != nullptr && !is_rest && !player.playback().playing();
-  scene_.describe({run, *catalogue_, seen, *subject_,
-                   is_told ? &leading_milestone(*catalogue_, *step, subject_) : nullptr, mergeable},
-                  player.window(), player.playback().playing() ? std::nullopt : previous_event(step));
+void SubjectWorkspace::describe(const SideNames& names, bool is_playing) {
+  const StoryPlayer& player = view_->player();
+  const Observation& seen = view_->sides()[0].seen;
+  ToldStep& told = view_->told();
   suggestions_.clear();
-  if (!is_rest || run_ == nullptr) return;
-  const std::unique_ptr<ClusterFacts> facts = run.facts_at(run.event());
-  const ClusterStanding standing(*facts);
-  add_standing_notes(phrases_of(run), standing, scene_.picture().servers);
-  suggestions_ = suggest_actions(phrases_of(run), *facts, standing, next_write(seen));
+  if (compares()) {
+    if (player.passed().size() <= 1 && is_ready_made_comparison(*run_))
+      told.remark = without_marks(run_->named_scenario().summary);
+    decisions_ = describe_decisions(player, names, decisions_);
+  } else {
+    // The start is introduced while only heartbeats are exchanged, which have no reason of their own.
+    if (demonstration_ == &demonstrations().front() ? invites() && told.reason.empty()
+                                                    : is_at_opening_ && has(demonstration_->subject))
+      if (std::string introduction =
+              demonstration_->script(static_cast<uint32_t>(run_->scenario().world.servers.size()))
+                  .introduction;
+          !introduction.empty())
+        told.reason = std::move(introduction);
+    list_steps();
+    if (view_->is_at_rest() && run_ != nullptr) {
+      const ObservedRun& run = player.story().run();
+      const std::unique_ptr<ClusterFacts> facts = run.facts_at(run.event());
+      suggestions_ = suggest_actions(phrases_of(run), *facts, ClusterStanding(*facts), next_write(seen));
+    }
+  }
+  prediction_ = is_playing ? std::nullopt : view_->prediction();
+  if (std::exchange(read_headline_, told.headline) != told.headline)
+    pace_.begin_reading(told.headline.size() + told.reason.size() + told.remark.size());
 }
 
 void SubjectWorkspace::list_steps() {
   strip_ = {};
   if (invites()) return;
-  const Story& story = cursor().story();
-  strip_.steps_ahead = story.is_complete() ? cursor().count_ahead(only_subject()) : 0;
-  const std::vector<const StoryStep*> passed = cursor().passed(only_subject());
-  const size_t count = std::min(passed.size(), StoryStrip::kMaxItems - (stage_ == Stage::rest ? 0 : 1));
-  for (const StoryStep* step : std::span(passed).last(count)) {
-    const Milestone& first = step->milestones.front();
-    const bool is_action = kind_of(*step) == StepKind::action;
+  const StoryPlayer& player = view_->player();
+  const std::span<const StoryPlayer::Stop> passed = player.passed();
+  strip_.steps_ahead = player.is_complete() ? player.stops().size() - passed.size() : 0;
+  const size_t count = std::min(passed.size(), StoryStrip::kMaxItems - (player.is_at_rest() ? 0 : 1));
+  for (const StoryPlayer::Stop& stop : passed.last(count)) {
+    const StoryStep& step = *stop.steps[0];
+    const bool is_action = kind_of(step) == StepKind::action;
     const std::optional<Subject> subject =
-        subject_of(*catalogue_, leading_milestone(*catalogue_, *step, only_subject()));
-    const char* caption = is_action  ? (!first.is_scripted() ? "You"
-                                        : run_ != nullptr    ? "Script"
-                                                             : "")
+        subject_of(*catalogue_, leading_milestone(*catalogue_, step, only_subject()));
+    const char* caption = is_action  ? (!step.milestones.front().is_scripted() ? "You"
+                                        : run_ != nullptr                      ? "Script"
+                                                                               : "")
                           : !subject ? ""
                                      : find_subject(*catalogue_, follows_ ? *subject : *subject_)->name;
-    strip_.passed.push_back({caption, step_label(story, *step, only_subject()),
-                             first.stage == Stage::rest ? observed().event() : step->event, is_action});
+    strip_.passed.push_back({caption, step_label(player.story(), step, only_subject()),
+                             stop.is_rest ? player.events()[0] : step.event, is_action});
   }
 }
 
 Layout SubjectWorkspace::layout(const Rect& view, bool is_lecture) const {
   const float decisions = view.width() < px(600) ? 62 : 80;
   return lay_out_subject(view.width(), view.height(),
-                         {sheet_ == PhoneSheet::actions, is_lecture, comparison_.has_value(),
+                         {sheet_ == PhoneSheet::actions, is_lecture, compares(),
                           vote_.is_shown() ? kClassVoteHeight
-                          : comparison_    ? decisions
+                          : compares()     ? decisions
                                            : 0});
 }
 
@@ -370,7 +288,7 @@ void SubjectWorkspace::draw_tabs(Context& context, const Rect& row, bool offers_
   const Rect buttons{{row.min.x, row.middle().y - half},
                      {row.max.x - px(phone() ? 4 : 16), row.middle().y + half}};
   // The verdicts are those of the left side alone.
-  float right = subject_ && !comparison_ ? draw_verdict_buttons(context, buttons) : buttons.max.x;
+  float right = subject_ && !compares() ? draw_verdict_buttons(context, buttons) : buttons.max.x;
   const BarButton lesson{
       .word = "Make a lesson", .icon = icon::pencil, .label = "Make a lesson of this story"};
   if (subject_ && run_ != nullptr && offers_lesson && !invites() && row.width() >= px(1200)) {
@@ -406,9 +324,13 @@ void SubjectWorkspace::draw(Context& context, const Layout& layout, const Observ
   if (resting_pointer_ &&
       (distance(*resting_pointer_, ImGui::GetIO().MousePos) > 0 || ImGui::IsAnyMouseDown()))
     resting_pointer_.reset();
-  if (comparison_) {
+  if (compares()) {
     const Magnified magnified(layout.zoom);
-    comparison_->draw(context, layout.stage, beside, resting_pointer_.has_value());
+    draw_scene(context, layout.stage, view_->sides(),
+               {.on_side = std::bind_front(&BesideLab::on_side, &beside),
+                .ignores_pointer = resting_pointer_.has_value(),
+                .remark = view_->told().remark,
+                .remark_label = view_->is_at_rest() ? "How the sides end" : "The script says"});
   } else {
     draw_run(context, layout, cluster);
   }
@@ -416,7 +338,7 @@ void SubjectWorkspace::draw(Context& context, const Layout& layout, const Observ
     draw_subject_act_sheet(context, layout.actions);
   else if (layout.scrubber.width() > 0)
     draw_strip(context, layout);
-  NextButton next{.is_at_rest = is_at_rest()};
+  NextButton next{.is_at_rest = view_->is_at_rest()};
   if (const size_t due = due_demonstration(context.selection); due != 0)
     next = invites() ? NextButton{"First demonstration", "First demo", demonstrations()[due].title}
                      : NextButton{"Next demonstration", "Next demo", demonstrations()[due].title};
@@ -424,8 +346,8 @@ void SubjectWorkspace::draw(Context& context, const Layout& layout, const Observ
   const bool toggles_sheet =
       draw_subject_controls(context, layout.controls, menu, sheet_ == PhoneSheet::actions, next);
   if (toggles_sheet) sheet_ = sheet_ == PhoneSheet::none ? PhoneSheet::actions : PhoneSheet::none;
-  if (comparison_) beside.draw_right_menus(context);
-  context.animating |= toggles_sheet || is_moving() || pace_.is_on();
+  if (compares()) beside.draw_right_menus(context);
+  context.animating |= toggles_sheet || view_->is_moving() || pace_.is_on();
 }
 
 void SubjectWorkspace::draw_run(Context& context, const Layout& layout, const Observation& cluster) {
@@ -435,19 +357,18 @@ void SubjectWorkspace::draw_run(Context& context, const Layout& layout, const Ob
   if (head.width() > 0)
     draw_step_headline(
         context,
-        {{head.min.x + margin, head.min.y + px(phone() ? 4 : 10)}, {head.max.x - margin, head.max.y}}, told_,
-        layout.is_lecture);
+        {{head.min.x + margin, head.min.y + px(phone() ? 4 : 10)}, {head.max.x - margin, head.max.y}},
+        view_->told(), layout.is_lecture);
   const Frame frame = context.frame.with(cluster, context.frame.timeline);
   Context lagging = context.with(frame);
-  scene_.draw_cluster(lagging, layout.run.cluster,
-                      {.shows_election = subject_ == Subject::election, .tells_heartbeat = tells_heartbeat_},
-                      resting_pointer_.has_value());
+  const StoryView::Side& side = view_->sides()[0];
+  side.scene.draw_cluster(lagging, layout.run.cluster, side.stage, resting_pointer_.has_value());
   std::vector<Invitation> offered = invitations(false);
   if (!has_room_for_comparisons(layout))
     for (Invitation& one : invitations(true)) offered.push_back(std::move(one));
   if (sheet_ == PhoneSheet::none)
     draw_story_column(context, layout.stage,
-                      {told_, scene_.picture(), scene_.change(), suggestions_, offered,
+                      {view_->told(), side.scene.picture(), side.scene.change(), suggestions_, offered,
                        head.width() > 0 ? nullptr : &strip_});
 }
 
@@ -455,14 +376,14 @@ void SubjectWorkspace::draw_strip(Context& context, const Layout& layout) {
   const Rect& row = layout.scrubber;
   if (invites() && has_room_for_comparisons(layout))
     return draw_comparison_offers(context, row, invitations(true));
-  if (!vote_.is_shown() && !comparison_) return draw_story_strip(context, row, strip_);
+  if (!vote_.is_shown() && !compares()) return draw_story_strip(context, row, strip_);
   const Magnified magnified(layout.zoom);
   if (vote_.is_shown()) return vote_.draw(context, row);
   hairline(canvas(), row.min, {row.max.x, row.min.y}, ink.line);
   const float margin = px(phone() ? 10 : 20);
-  if (comparison_)
-    comparison_->draw_strip(
-        context, {{row.min.x + margin, row.min.y + px(4)}, {row.max.x - margin, row.max.y - px(2)}});
+  draw_decision_strip(context,
+                      {{row.min.x + margin, row.min.y + px(4)}, {row.max.x - margin, row.max.y - px(2)}},
+                      decisions_);
 }
 
 }  // namespace paxoscope::ui

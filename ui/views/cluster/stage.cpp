@@ -98,8 +98,9 @@ void draw_stage_heading(Context& context, const Rect& row, const StageStyle& sty
   const bool shares_row = style.heading_right > 0;
   if (const std::string prompt = context.selection.picker.prompt(context.frame.observation); !prompt.empty())
     return draw_prompt(context, {row.min, {shares_row ? style.heading_right : row.max.x, row.max.y}}, prompt);
-  const float right = draw_stage_buttons(
-      context, row, shares_row ? style.heading_right - px(4) : row.max.x - px(6), !phone());
+  const float right =
+      draw_stage_buttons(context, row, shares_row ? style.heading_right - px(4) : row.max.x - px(6),
+                         !phone() && !style.is_passive);
   const Rect box{{row.min.x + px(16), row.min.y}, {std::max(right - px(4), row.min.x + px(16)), row.max.y}};
   const ImVec2 at{box.min.x, box.middle().y};
   const ServerId eyes = context.selection.eyes;
@@ -159,7 +160,7 @@ std::vector<std::string> network_headings(const Frame& frame) {
           count};
 }
 
-void draw_stage(Context& context, const Rect& area, const StageStyle& style) {
+SymbolSet draw_stage(Context& context, const Rect& area, const StageStyle& style) {
   ServerId& eyes = context.selection.eyes;
   if (server_of(context.frame.observation, eyes) == nullptr) eyes = 0;
   ClusterStyle cluster{.top_margin = style.has_heading ? kStageHeading : 0};
@@ -177,17 +178,20 @@ void draw_stage(Context& context, const Rect& area, const StageStyle& style) {
       cluster.labels = ClusterStyle::Labels::one_entry;
     if (!phone()) cluster.label_size = 16, cluster.message_size = 14;
   }
+  if (style.is_passive) cluster.input = ClusterStyle::Input::aim;
+  cluster.instance = style.instance;
   cluster.quorum_marks = style.quorum_marks;
   cluster.explains_progress = style.explains_progress;
   if (style.has_heading)
     draw_stage_heading(context, {area.min, {area.max.x, area.min.y + px(kStageHeading)}}, style);
-  if (eyes == 0) return void(draw_cluster(context, area, cluster));
+  if (eyes == 0) return draw_cluster(context, area, cluster).symbols;
   const Observation known = as_seen_by(context.frame.observation, context.frame.timeline, eyes);
   const Timeline colours = colours_only(context.frame.timeline);
   Frame limited = context.frame.with(known, colours);
   limited.progress = nullptr;
   Context picture = context.with(limited);
-  draw_cluster(picture, {area.min, {area.max.x, area.max.y - draw_beliefs(context, area)}}, cluster);
+  return draw_cluster(picture, {area.min, {area.max.x, area.max.y - draw_beliefs(context, area)}}, cluster)
+      .symbols;
 }
 
 }  // namespace paxoscope::ui

@@ -111,10 +111,10 @@ Sentences transfer_clause(const Run& side) {
 
 }  // namespace
 
-ComparisonOutcome::ComparisonOutcome(const ComparisonStory& story)
+ComparisonOutcome::ComparisonOutcome(const StoryPlayer& story)
     : story_(story),
-      inputs_{MeasuredInputs(story.run()), MeasuredInputs(*story.run().beside())},
-      runs_{MeasuredRun(inputs_[0], story.run().end_us()), MeasuredRun(inputs_[1], story.run().end_us())} {}
+      inputs_{MeasuredInputs(*story.run()), MeasuredInputs(*story.run()->beside())},
+      runs_{MeasuredRun(inputs_[0], story.run()->end_us()), MeasuredRun(inputs_[1], story.run()->end_us())} {}
 
 bool ComparisonOutcome::advance(uint64_t max_events) {
   for (const size_t side : {0U, 1U}) {

@@ -6,8 +6,8 @@
 #include <string>
 
 #include "analysis/metrics/measured_run.h"
-#include "analysis/story/comparison_story.h"
 #include "analysis/story/story_claim.h"
+#include "analysis/story/story_player.h"
 
 namespace paxoscope {
 
@@ -17,8 +17,8 @@ using SideNames = std::array<std::string, 2>;
 /// servers could decide is in each side's account.
 class ComparisonOutcome {
  public:
-  /// `story` must be complete, and must outlive the outcome.
-  explicit ComparisonOutcome(const ComparisonStory& story);
+  /// `story` must have two sides, must be complete, and must outlive the outcome.
+  explicit ComparisonOutcome(const StoryPlayer& story);
   ComparisonOutcome(const ComparisonOutcome&) = delete;
   ComparisonOutcome& operator=(const ComparisonOutcome&) = delete;
 
@@ -30,7 +30,7 @@ class ComparisonOutcome {
   [[nodiscard]] const Account& account(size_t side) const { return story_.story(side).account(); }
 
  private:
-  const ComparisonStory& story_;
+  const StoryPlayer& story_;
   std::array<MeasuredInputs, 2> inputs_;
   std::array<MeasuredRun, 2> runs_;
   std::array<bool, 2> has_ended_ = {};

@@ -188,7 +188,7 @@ std::optional<Prediction> predict(const Story& story, const Observation& seen, S
   return prediction ? prediction : predictor.about_future();
 }
 
-std::optional<Prediction> predict(const ComparisonStory& story, const ComparisonOutcome& outcome,
+std::optional<Prediction> predict(const StoryPlayer& story, const ComparisonOutcome& outcome,
                                   const SideNames& names) {
   std::array<bool, 2> answers = {}, elects = {};
   bool has_future = false;
@@ -221,16 +221,12 @@ std::optional<Prediction> predict(const ComparisonStory& story, const Comparison
 std::optional<Prediction> predict_afresh(const Run& run, const SideNames& names) {
   constexpr uint32_t kMaxEntries = 256;
   if (subjects_of(&run) == nullptr) return std::nullopt;
-  if (run.beside() != nullptr) {
-    ComparisonStory story(run, 0);
-    story.advance();
-    ComparisonOutcome outcome(story);
-    outcome.advance();
-    return predict(story, outcome, names);
-  }
-  Story story(run.simulation(), *run.simulation().protocol().info().subjects);
-  story.advance();
-  return predict(story, run.observe({1, kMaxEntries}), Subject::logs);
+  StoryPlayer player(run);
+  player.advance();
+  if (player.sides() == 1) return predict(player.story(), run.observe({1, kMaxEntries}), Subject::logs);
+  ComparisonOutcome outcome(player);
+  outcome.advance();
+  return predict(player, outcome, names);
 }
 
 }  // namespace paxoscope

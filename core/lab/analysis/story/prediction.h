@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "analysis/story/comparison_outcome.h"
-#include "analysis/story/comparison_story.h"
+#include "analysis/story/story_player.h"
 
 namespace paxoscope {
 
@@ -30,7 +30,7 @@ struct Prediction {
 /// `view`. There is none unless exactly one answer is right, and none while the story is incomplete.
 std::optional<Prediction> predict(const Story& story, const Observation& seen, Subject view);
 /// Does the same for a comparison at the run's present moment. `outcome` must be complete.
-std::optional<Prediction> predict(const ComparisonStory& story, const ComparisonOutcome& outcome,
+std::optional<Prediction> predict(const StoryPlayer& story, const ComparisonOutcome& outcome,
                                   const SideNames& names);
 
 /// Works out the story of `run`, or of its two sides, and asks about it.

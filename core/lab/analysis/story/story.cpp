@@ -73,13 +73,6 @@ bool Story::has_violation() const {
                      [](const StoryStep& step) { return step.find(Stage::violation) != nullptr; });
 }
 
-size_t Story::count_until(uint64_t event) const {
-  const auto after = std::partition_point(steps_.begin(), steps_.end(),
-                                          [&](const StoryStep& step) { return step.event <= event; });
-  const auto count = static_cast<size_t>(after - steps_.begin());
-  return count >= 2 && steps_[count - 2].event == event ? count - 1 : count;
-}
-
 uint64_t lead_in_event(const Story& story) {
   constexpr std::ptrdiff_t kLeadInSteps = 3;
   const std::span<const StoryStep> steps = story.steps();

@@ -37,8 +37,6 @@ class Story {
   [[nodiscard]] bool has_violation() const;
   /// Changes whenever steps() does.
   [[nodiscard]] uint64_t revision() const { return revision_; }
-  /// Returns how many steps are at or before `event`. A last step that shares its event counts as after it.
-  [[nodiscard]] size_t count_until(uint64_t event) const;
 
  private:
   /// The end, the number of milestones and the event that the last step depends on.

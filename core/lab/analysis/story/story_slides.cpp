@@ -43,43 +43,34 @@ ToldMoment slide_of(const Run& run, ToldStep told, const std::string& label) {
   return moment;
 }
 
-/// Extends the run until a lesson can stand still just after `time_us`.
-Result<void> make_room(Run& run, TimeUs time_us) {
-  while (time_us >= run.end_us())
-    if (Result<void> extended = run.extend(); !extended) return extended;
-  return {};
-}
-
-Result<std::vector<ToldMoment>> slides_of_run(Run& run, const StepChoice& choice) {
-  StoryCursor cursor(run.simulation(), *run.simulation().protocol().info().subjects, choice.first_us);
-  cursor.advance(UINT64_MAX);
-  if (const Result<void> room = make_room(run, cursor.story().steps().back().time_us); !room)
-    return fail(room.error().text);
-  cursor.advance(UINT64_MAX);
+std::vector<ToldMoment> slides_of_run(Run& run, const StoryPlayer& player) {
+  const Story& story = player.story();
+  const std::optional<Subject> chosen = player.choice().subject;
   std::vector<ToldMoment> slides;
-  Subject view = choice.subject.value_or(Subject::logs);
-  for (const StoryStep* step : cursor.stops(choice.subject)) {
-    run.seek(step->event);
-    ToldStep told = tell_step_of(run, cursor.story(), *step, choice.subject);
-    if (const Milestone* rest = step->find(Stage::rest); rest != nullptr && rest->rest() == Rest::settled)
+  Subject view = chosen.value_or(Subject::logs);
+  for (const StoryPlayer::Stop& stop : player.stops()) {
+    const StoryStep& step = *stop.steps[0];
+    run.seek(step.event);
+    ToldStep told = tell_step_of(run, story, step, chosen);
+    if (stop.is_rest && step.find(Stage::rest)->rest() == Rest::settled)
       told.headline = "How it ends";  // A student cannot act.
-    if (!choice.subject) view = told.subject.value_or(view);
-    ToldMoment slide = slide_of(run, told, step_label(cursor.story(), *step, choice.subject));
+    if (!chosen) view = view_at_step(story.catalogue(), step, told.subject, view);
+    ToldMoment slide = slide_of(run, told, step_label(story, step, chosen));
     slide.words.view = view_of(view, run.observe({1, 0}));
     // Rest may share its event with the step before.
-    if (!slides.empty() && slides.back().event == slide.event) slide.later_us = step->time_us + 1;
+    if (!slides.empty() && slides.back().event == slide.event) slide.later_us = step.time_us + 1;
     slides.push_back(std::move(slide));
   }
   return slides;
 }
 
 /// Returns the headline of the first side that has a step, and everything else as the reason.
-ToldStep tell_stop(const Run& run, const ComparisonStory& story, const ComparisonStory::Stop& stop,
-                   const StepChoice& choice, const SideNames& names) {
+ToldStep tell_stop(const StoryPlayer& player, const StoryPlayer::Stop& stop, const SideNames& names) {
   std::array<ToldStep, 2> told;
   for (const size_t side : {0U, 1U})
     if (stop.steps[side] != nullptr)
-      told[side] = tell_step_of(side_of(run, side), story.story(side), *stop.steps[side], choice.subject);
+      told[side] = tell_step_of(side_of(*player.run(), side), player.story(side), *stop.steps[side],
+                                player.choice().subject);
   if (told[0].headline == told[1].headline) return told[0];
   const size_t first = stop.steps[0] != nullptr ? 0 : 1;
   ToldStep both = told[first];
@@ -89,34 +80,28 @@ ToldStep tell_stop(const Run& run, const ComparisonStory& story, const Compariso
   return both;
 }
 
-Result<std::vector<ToldMoment>> slides_of_comparison(Run& run, const StepChoice& choice,
-                                                     const SideNames& names) {
-  ComparisonStory story(run, choice.first_us);
-  story.advance();
-  if (const Result<void> room = make_room(run, story.stops(choice).back().moment.time_us); !room)
-    return fail(room.error().text);
-  story.advance();
-  const std::vector<ComparisonStory::Stop> stops = story.stops(choice);
+std::vector<ToldMoment> slides_of_comparison(Run& run, const StoryPlayer& player, const SideNames& names) {
+  const std::span<const StoryPlayer::Stop> stops = player.stops();
   std::vector<ToldMoment> slides;
   for (auto stop = stops.begin(); stop != stops.end(); ++stop) {
     run.seek_sides(stop->moment);
     ToldStep told;
     if (stop->is_rest) {
       // The side that came to rest first may have had more gaps since.
-      ComparisonStory ended(run, 0);
+      StoryPlayer ended(run);
       ended.advance();
       ComparisonOutcome outcome(ended);
       outcome.advance();
       const ProgressReport left = check_progress(run.world()), right = check_progress(run.beside()->world());
       told = {"How the two sides end", compare_outcomes(run, outcome, names, {&left, &right})};
     } else {
-      told = tell_stop(run, story, *stop, choice, names);
+      told = tell_stop(player, *stop, names);
     }
     // A lesson's sides meet only between two times, so the stops of one time share a slide.
     const TimeUs time_us = stop->moment.time_us;
     for (; !stop->is_rest && !stop[1].is_rest && stop[1].moment.time_us == time_us; ++stop) {
       run.seek_sides(stop[1].moment);
-      append_sentences(told.reason, tell_stop(run, story, stop[1], choice, names).headline);
+      append_sentences(told.reason, tell_stop(player, stop[1], names).headline);
     }
     run.seek_sides({time_us});
     ToldMoment slide = slide_of(run, told, "Next step");
@@ -129,7 +114,13 @@ Result<std::vector<ToldMoment>> slides_of_comparison(Run& run, const StepChoice&
 }  // namespace
 
 Result<std::vector<ToldMoment>> story_slides(Run& run, const StepChoice& choice, const SideNames& names) {
-  return run.beside() != nullptr ? slides_of_comparison(run, choice, names) : slides_of_run(run, choice);
+  StoryPlayer player(run, choice);
+  player.advance();
+  // A lesson must be able to stand still just after rest.
+  while (player.stops().back().moment.time_us >= run.end_us())
+    if (const Result<void> extended = run.extend(); !extended) return fail(extended.error().text);
+  player.advance();
+  return player.sides() == 2 ? slides_of_comparison(run, player, names) : slides_of_run(run, player);
 }
 
 }  // namespace paxoscope

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "analysis/story/comparison_outcome.h"
-#include "analysis/story/comparison_story.h"
+#include "analysis/story/story_player.h"
 #include "engine/run/played.h"
 
 namespace paxoscope {

@@ -5,8 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/account/availability_record.h"
-#include "engine/run/run.h"
+#include "analysis/story/comparison_outcome.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {
@@ -28,6 +27,10 @@ struct DecisionStrip {
   TimeUs to_us = 0;
 };
 
+/// Describes the moment of a player with two sides. While their accounts are being worked out again, the
+/// strip keeps the past that it has shown `before`.
+DecisionStrip describe_decisions(const StoryPlayer& player, const SideNames& names,
+                                 const DecisionStrip& before);
 void draw_decision_strip(Context& context, const Rect& area, const DecisionStrip& strip);
 
 }  // namespace paxoscope::ui

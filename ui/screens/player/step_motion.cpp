@@ -1,4 +1,4 @@
-#include "ui/screens/lab/step_motion.h"
+#include "ui/screens/player/step_motion.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,10 +1,11 @@
-#include "ui/screens/lab/decision_strip.h"
+#include "ui/screens/player/decision_strip.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include "analysis/availability/verdict_text.h"
 #include "analysis/metrics/metrics.h"
+#include "analysis/story/step_text.h"
 #include "base/text.h"
 #include "ui/kit/widgets.h"
 #include "view/named_text.h"
@@ -121,6 +122,54 @@ class DecisionStripPainter {
 };
 
 }  // namespace
+
+DecisionStrip describe_decisions(const StoryPlayer& player, const SideNames& names,
+                                 const DecisionStrip& before) {
+  const Run& run = *player.run();
+  const std::span<const StoryPlayer::Stop> stops = player.stops();
+  DecisionStrip strip;
+  strip.now_us = run.now_us();
+  TimeUs first_us = std::min(stops.empty() ? 0 : stops.front().moment.time_us, strip.now_us);
+  const TimeUs last_us = std::max({stops.empty() ? 0 : stops.back().moment.time_us, strip.now_us,
+                                   first_us + run.scenario().world.election_timeout_us});
+  strip.filled_us = !player.is_complete() ? std::min({strip.now_us, before.now_us, before.filled_us})
+                    : player.is_at_rest() ? INT64_MAX
+                                          : strip.now_us;
+  for (const size_t side : {0U, 1U}) {
+    DecisionStrip::Lane& lane = strip.lanes[side];
+    lane.name = names[side];
+    lane.timeline = &side_of(run, side).timeline();
+    const std::span<const DecidingSpan> spans =
+        player.is_complete() ? player.story(side).account().availability().spans_until(strip.now_us)
+                             : before.lanes[side].spans;
+    for (const DecidingSpan& span : spans) {
+      if (span.from_us > strip.filled_us) break;
+      lane.spans.push_back(span);
+      // The closing sentence counts every gap, so the strip also shows those before the first step.
+      if (span.is_gap()) first_us = std::min(first_us, span.from_us);
+    }
+  }
+  // The margins show how things stood before, and at rest how they stay.
+  const TimeUs margin_us = (last_us - first_us) / 4;
+  strip.from_us = std::max<TimeUs>(first_us - margin_us, 0);
+  strip.to_us = last_us + margin_us;
+  const StoryStep* action = nullptr;
+  for (const StoryPlayer::Stop& stop : player.passed()) {
+    if (stop.steps[0] != nullptr && kind_of(*stop.steps[0]) == StepKind::action) {
+      // A write is less worth naming than the fault that it has followed at once.
+      const Action* done = stop.steps[0]->milestones.front().action();
+      if (action == nullptr || action->time_us != stop.moment.time_us || done == nullptr ||
+          done->kind != ActionKind::propose)
+        action = stop.steps[0];
+      strip.actions.push_back(stop.moment.time_us);
+    }
+    for (const size_t side : {0U, 1U})
+      if (stop.steps[side] != nullptr && !stop.is_rest)
+        strip.lanes[side].steps.push_back(stop.moment.time_us);
+  }
+  if (action != nullptr) strip.last_action = step_label(player.story(), *action);
+  return strip;
+}
 
 void draw_decision_strip(Context& context, const Rect& area, const DecisionStrip& strip) {
   DecisionStripPainter(context, area, strip).draw();

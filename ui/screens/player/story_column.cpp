@@ -1,4 +1,4 @@
-#include "ui/screens/lab/story_column.h"
+#include "ui/screens/player/story_column.h"
 
 #include <algorithm>
 #include <cmath>

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "analysis/subjects/describe_subject.h"
-#include "ui/screens/lab/step_motion.h"
+#include "ui/screens/player/step_motion.h"
 #include "ui/views/cluster/stage.h"
 #include "ui/views/subjects/subject_view.h"
 
@@ -30,7 +30,7 @@ class StepScene {
 
   /// Draws the cluster of `context`'s frame. A pointer that rests on it during a talk would cover it with
   /// tooltips, so that can be ignored.
-  void draw_cluster(Context& context, const Rect& area, StageStyle style, bool ignores_pointer) const;
+  SymbolSet draw_cluster(Context& context, const Rect& area, StageStyle style, bool ignores_pointer) const;
 
  private:
   struct EarlierStep {
