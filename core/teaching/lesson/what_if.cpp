@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "engine/file/step_reader.h"
 #include "engine/run/experiment_file.h"
+#include "engine/run/played.h"
 #include "engine/run/run_inputs.h"
 #include "view/lookup.h"
 #include "world/describe_names.h"
@@ -161,11 +162,7 @@ Result<std::unique_ptr<Run>> WhatIf::as_experiment(const std::string& lesson_tit
   scenario->duration_us = std::min((now_us() / kMinuteUs + 1) * kMinuteUs, kMaxScenarioDurationUs);
   auto run = start_run(*scenario, {});
   if (!run) return run;
-  // A lesson has an event for each step at which it only pauses, and an experiment has none.
-  uint64_t event = runs_[0]->event();
-  for (const PerformedAction& performed : runs_[0]->simulation().performed_actions())
-    if (!performed.action && performed.event <= runs_[0]->event()) --event;
-  (*run)->seek(event);
+  (*run)->seek(event_without_pauses(*runs_[0]));
   return run;
 }
 

@@ -1,6 +1,7 @@
 // A comparison's story, a class's vote and a lesson from a story, as a lecturer uses them.
 #include <doctest/doctest.h>
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -200,6 +201,42 @@ TEST_CASE("story lesson: one click makes a step of each, and another one adds a 
   CHECK(lab.find("Mark as correct: answer 1")->state == 1);
   lab.press("Back to the lab");
   CHECK(lab.headline() == "Server A crashes.");
+}
+
+/// Returns the accessible text of the logs, of the table's rows, and of what the step has changed in them.
+std::string picture_of(Lab& lab) {
+  std::string picture;
+  for (const SemanticItem& item : lab.app.semantics().items()) {
+    const std::string label = label_of(lab.app.semantics(), item);
+    if (static_cast<SemanticRole>(item.role) == SemanticRole::heading) continue;
+    if (label.starts_with("Row ") || label.ends_with("'s log") || label == "Changed in this step")
+      picture += concat(label, ": ", lab.value(label), "\n");
+  }
+  return picture;
+}
+
+TEST_CASE("story lesson: each step of a demonstration has the picture that it has in the lab") {
+  for (const Demonstration& demonstration : demonstrations().subspan(1)) {
+    INFO(std::string(demonstration.title));
+    Lab lab;
+    lab.press(demonstration.title);
+    const Scenario lesson = required(lab.app.lab_screen().make_story_lesson());
+    std::map<std::string, std::string> pictures;
+    for (; lab.find_ending("more step") || lab.find_ending("more steps"); lab.press("Next"))
+      pictures.emplace(lab.headline(), picture_of(lab));
+    REQUIRE(pictures.size() >= 4);
+
+    lab.app.open(required(Run::create(lesson, {})));
+    lab.settle();
+    for (; lab.headline() != "How it ends"; lab.press("Next")) {
+      // A lesson's title has no full stop. Its first steps may show how the demonstration's start came about.
+      const auto in_lab = pictures.find(lab.headline() + ".");
+      if (in_lab == pictures.end()) continue;
+      CHECK(picture_of(lab) == in_lab->second);
+      pictures.erase(in_lab);
+    }
+    CHECK(pictures.empty());
+  }
 }
 
 }  // namespace paxoscope::ui::subjects_test

@@ -8,7 +8,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/screens/author/field.h"
 #include "ui/screens/author/screen.h"
-#include "ui/screens/lab/beside.h"
+#include "ui/screens/player/side_names.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -37,9 +37,7 @@ void AuthorScreen::draw_prediction(Context& context, const Rect& row, const Run&
   if (!tells_story(run.scenario())) return;
   const std::pair moment{run.event(), run.state_hash()};
   if (std::exchange(predicted_, moment) != moment)
-    prediction_ = predict_afresh(run, run.beside() != nullptr ? SideNames{name_of_side(run, *run.beside()),
-                                                                          name_of_side(*run.beside(), run)}
-                                                              : SideNames());
+    prediction_ = predict_afresh(run, run.beside() != nullptr ? names_of_sides(run) : SideNames());
   if (!prediction_) return;
   text({row.min.x, row.max.y + px(18)}, Font::regular, 13, ink.text2, prediction_->question, row.width());
   if (!button(context, "predict", row, ButtonStyle::outline, "Ask the class",

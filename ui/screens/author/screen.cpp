@@ -13,6 +13,8 @@
 #include "ui/screens/author/server_line.h"
 #include "ui/screens/lesson/parts.h"
 #include "ui/screens/lesson/state_picture.h"
+#include "ui/screens/player/scene_painter.h"
+#include "ui/views/cluster/links.h"
 #include "ui/views/logs/certificates/certificate_view.h"
 #include "ui/views/cluster/links.h"
 
@@ -64,6 +66,7 @@ void AuthorScreen::restore(Draft draft) {
   summary_lines_ = draft_->summary;
   field_to_focus_ = CardField::none;
   seen_hash_ = 0;
+  story_journal_.reset();
   picker_.cancel();
   menu_.reset();
   judged_.clear();
@@ -78,7 +81,8 @@ void AuthorScreen::look_at(const Run& run) {
       longest = std::max(longest, server.log_length);
     seen_ = run.observe({longest > kMostEntries ? longest - kMostEntries + 1 : 1, kMostEntries});
     show_registers(seen_);
-    seen_right_ = run.beside() != nullptr ? std::optional(run.beside()->observe({1, 0})) : std::nullopt;
+    if (std::exchange(story_journal_, run.journal()) != run.journal()) story_ = LessonStory::of(run);
+    if (story_) story_->follow(run);
   }
   present_.reset();
   latest_ = 0;
@@ -244,6 +248,18 @@ void AuthorScreen::draw_words(Context& context, const Rect& area) {
 
 /// As students see it, and where tools are used.
 void AuthorScreen::draw_picture(Context& context, const Parts& parts) {
+  const Rect whole{parts.stage.min, {parts.question.min.x, parts.stage.max.y}};
+  const std::optional<Item> item =
+      story_ ? draw_scene(context, whole, story_->sides(), {.aim = picker_.aim(), .tells_sides = false})
+             : draw_own_picture(context, parts);
+  if (!item || !picker_.waits()) return;
+  const auto picked = picker_.pick(*item, seen_);
+  refusal_ = picked ? "" : concat("That is not possible: ", picked.error().text, ".");
+  if (!picked) context.semantics.say(refusal_);
+  if (picked && *picked) perform(context, **picked);
+}
+
+std::optional<Item> AuthorScreen::draw_own_picture(Context& context, const Parts& parts) {
   const LessonForm form =
       parts.stage.width() < px(480) || parts.stage.height() < px(300) ? LessonForm::small : LessonForm::low;
   LessonLook look{seen_,
@@ -257,27 +273,14 @@ void AuthorScreen::draw_picture(Context& context, const Parts& parts) {
   look.clients = true;
   look.aim = picker_.aim();
   draw_lesson_stage(context, parts.stage, look);
-  if (const Run* right = context.frame.run->beside();
-      parts.logs.width() > 0 && right != nullptr && seen_right_) {
-    LessonLook other{*seen_right_, right->timeline(), look.shown_us, look.still, form, look.sizes, {}};
-    context.semantics.name_side("Right");
-    draw_lesson_stage(context, parts.logs, other);
-    context.semantics.name_side({});
-    for (const auto& [area, side] : {std::pair{parts.stage, &seen_}, std::pair{parts.logs, &*seen_right_}})
-      text({area.min.x + px(24), parts.logs.min.y + px(8)}, Font::semibold, 14, ink.accent,
-           short_protocol_name(side->protocol));
-  } else if (parts.logs.width() > 0 && has_certificates(seen_)) {
+  if (parts.logs.width() > 0 && has_certificates(seen_)) {
     const Frame frame = frame_of(context, look);
     Context of_look = context.with(frame);
     draw_certificates(of_look, parts.logs);
   } else if (parts.logs.width() > 0) {
     draw_lesson_state(context, parts.logs, look);
   }
-  if (!look.picked || !picker_.waits()) return;
-  const auto picked = picker_.pick(*look.picked, seen_);
-  refusal_ = picked ? "" : concat("That is not possible: ", picked.error().text, ".");
-  if (!picked) context.semantics.say(refusal_);
-  if (picked && *picked) perform(context, **picked);
+  return look.picked;
 }
 
 bool AuthorScreen::draw_transport(Context& context, const Rect& row, const EditHistory& history) {

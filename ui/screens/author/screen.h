@@ -12,6 +12,7 @@
 #include "ui/kit/view.h"
 #include "ui/screens/author/edit_history.h"
 #include "ui/screens/lesson/look.h"
+#include "ui/screens/player/lesson_story.h"
 #include "ui/views/timeline/timeline.h"
 
 namespace paxoscope::ui {
@@ -49,6 +50,8 @@ class AuthorScreen {
   Wish draw_bar(Context& context, const Rect& bar, TopBarView& top, Saving saving);
   void draw_words(Context& context, const Rect& area);
   void draw_picture(Context& context, const Parts& parts);
+  /// Draws a lesson that was not made from a story. Returns what the user has picked.
+  std::optional<Item> draw_own_picture(Context& context, const Parts& parts);
   void draw_question(Context& context, const Rect& area, const Run& run);
   /// Draws the fields for the lesson's summary and for the text of its solved task.
   void draw_ending(Context& context, const Rect& area);
@@ -78,8 +81,9 @@ class AuthorScreen {
   std::optional<size_t> present_;  ///< the card of the present moment
   size_t latest_ = 0;  ///< The last card that is not after it. The row of cards keeps it in sight.
   Observation seen_;
-  std::optional<Observation> seen_right_;  ///< In a comparison.
   uint64_t seen_hash_ = 0;
+  std::unique_ptr<LessonStory> story_;                      ///< Null unless the lesson was made from a story.
+  std::optional<std::vector<JournalEntry>> story_journal_;  ///< The actions that `story_` is for.
   ActionPicker picker_;
   std::string refusal_;  ///< Why the picker has refused the last target, or empty.
   struct Menu {

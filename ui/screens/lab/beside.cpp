@@ -11,11 +11,11 @@
 #include "ui/kit/magnified.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/standing_view.h"
-#include "ui/views/tools/algorithm/code_listing.h"
+#include "ui/screens/player/side_names.h"
+#include "ui/views/common/progress_watch.h"
 #include "ui/views/log_column/log_area.h"
 #include "ui/views/logs/proposals.h"
 #include "ui/views/menus/menus.h"
-#include "ui/views/common/progress_watch.h"
 #include "view/lookup.h"
 
 namespace paxoscope::ui {
@@ -33,18 +33,10 @@ bool is_shown_as_stuck(const FrameSetting& frame) {
 
 }  // namespace
 
-std::string name_of_side(const Run& side, const Run& other) {
-  std::string name = short_protocol_name(side.options().protocol);
-  if (const std::string off = disabled_rule_name(&side); !off.empty()) name += ", without " + off;
-  if (side.options().seed != other.options().seed) name += concat(", seed ", side.options().seed);
-  return name;
-}
-
 void BesideLab::refresh(const Run& run, const Observation& left, bool moved) {
   const Run& right = *run.beside();
   if (moved) {
-    names_ = {name_of_side(run, right), name_of_side(right, run)};
-    if (names_[0] == names_[1]) names_ = {concat(names_[0], ", left"), concat(names_[1], ", right")};
+    names_ = names_of_sides(run);
     right_ = right.observe(window_);
     differing_indexes_ = differing_log_indexes(right.world());
     violations_ = right.violations();

@@ -15,10 +15,6 @@
 
 namespace paxoscope::ui {
 
-/// "Raft + PreVote", and what makes it differ from one of the same protocol: "Raft, without Election
-/// restriction".
-std::string name_of_side(const Run& side, const Run& other);
-
 class BesideLab {
  public:
   /// Reads the right side of `run` if the run has `moved` or other log entries are wanted. `left` is what was

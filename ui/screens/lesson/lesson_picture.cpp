@@ -5,22 +5,30 @@
 #include <utility>
 
 #include "scenarios/builtin.h"
+#include "ui/chrome/layout.h"
 #include "ui/screens/lesson/focus_layout.h"
 #include "ui/screens/lesson/lesson_words.h"
 #include "ui/screens/lesson/shop_layout.h"
 #include "ui/screens/lesson/state_picture.h"
 #include "ui/screens/lesson/traitor_tools.h"
+#include "ui/screens/player/scene_painter.h"
 #include "ui/views/cluster/shop_view.h"
 #include "ui/views/figures/focus_figure.h"
 
 namespace paxoscope::ui {
 namespace {
 
-/// Draws two runs side by side. Returns what is left below them for options, tools and offers, if there are
-/// any.
-Rect draw_both_sides(Context& context, const ShownLesson& lesson, const Rect& area, const LessonLook& look) {
+constexpr float kLectureOptionRow = 60;
+
+/// A picture that takes the whole width, with options, tools or offers under it.
+struct PictureAboveStrip {
+  Rect picture;
+  Rect strip;     ///< It has no width if there is nothing under the picture.
+  float reserve;  ///< How much more a question would take at another step.
+};
+
+PictureAboveStrip place_strip(const ShownLesson& lesson, const Rect& area, const LessonLook& look) {
   const Asked& asked = lesson.question.asked();
-  const Observation& seen = lesson.playhead.seen();
   const bool phone = look.form == LessonForm::phone;
   const float wanted = lesson_side_height(lesson, look, area),
               width = phone
@@ -31,17 +39,40 @@ Rect draw_both_sides(Context& context, const ShownLesson& lesson, const Rect& ar
       phone ? wanted - px(look.sizes.option_pitch) * static_cast<float>(asked.options.size()) : px(44);
   const float options = question + px(look.sizes.option_pitch) * (width > px(1000) ? 1.0f : 2.0f);
   const float strip = lesson.is_at(LessonPlace::end) ? wanted : std::clamp(options, 0.0f, wanted);
-  const float left = std::round((area.min.x + area.max.x - width) / 2);
-  const Rect above{area.min, {area.max.x, area.max.y - strip}};
+  const float left = std::round((area.min.x + area.max.x - width) / 2), split = area.max.y - strip;
+  return {{area.min, {area.max.x, split}},
+          strip > 0 ? Rect{{left, split}, {left + width, area.max.y}} : Rect{},
+          std::max(0.0f, options - strip)};
+}
+
+/// Draws the scene of a story. Returns what is left below it, as the next function does.
+Rect draw_story(Context& context, const ShownLesson& lesson, const Rect& area, LessonLook& look) {
+  PictureAboveStrip parts = place_strip(lesson, area, look);
+  if (lesson.lecture && lesson.is_at_step() && parts.strip.width() > 0)
+    parts.picture.max.y = parts.strip.min.y = area.max.y - px(kLectureOptionRow);
+  // Servers share rows as they would without a question, so that the table stays the same.
+  lesson.story->refresh(context.frame.now_s, !look.still,
+                        lay_out_scene(area, phone()).table.height() / scale());
+  context.animating |= lesson.story->view().is_moving();
+  draw_scene(context, parts.picture, lesson.story->sides(), {.tells_sides = false});
+  look.scrolling = parts.picture;
+  return parts.strip;
+}
+
+/// Draws two runs side by side. Returns what is left below them for options, tools and offers, if there are
+/// any.
+Rect draw_both_sides(Context& context, const ShownLesson& lesson, const Rect& area, const LessonLook& look) {
+  const PictureAboveStrip parts = place_strip(lesson, area, look);
   // Logs have no room for crowns here.
   const LessonForm form = look.form == LessonForm::wide ? LessonForm::low : look.form;
   LessonLook one = lesson_look(lesson, form, side_sizes(look.form)),
              other = lesson_look(lesson, form, side_sizes(look.form), true);
   one.clients = other.clients = false;  // The bands describe them.
-  draw_sides(context,
-             lay_out_sides(look.form, above, seen.servers.size(), true, std::max(0.0f, options - strip)),
-             lesson_side_names(lesson), {&one, &other});
-  return strip > 0 ? Rect{{left, above.max.y}, {left + width, area.max.y}} : Rect{};
+  draw_sides(
+      context,
+      lay_out_sides(look.form, parts.picture, lesson.playhead.seen().servers.size(), true, parts.reserve),
+      lesson_side_names(lesson), {&one, &other});
+  return parts.strip;
 }
 
 /// Draws the summary in place of the picture. Returns the area that is left for the offers.
@@ -202,6 +233,9 @@ LessonLayout draw_lesson_picture(Context& context, const Rect& view, float head,
         context, lesson, {{view.min.x, head + px(12)}, {view.max.x, layout.foot.min.y - px(8)}}, look);
   } else if (lesson.is_at(LessonPlace::task) && uses_tray(lesson.task.tools())) {
     layout.side = {};
+  } else if (lesson.story != nullptr) {
+    layout.side = draw_story(context, lesson,
+                             {{view.min.x, head + px(4)}, {view.max.x, layout.foot.min.y - px(6)}}, look);
   } else if (compares) {
     layout.side = draw_both_sides(context, lesson,
                                   {{view.min.x, head + px(8)},
@@ -248,6 +282,8 @@ Figure lesson_figure(const ShownLesson& lesson) {
                 {compares ? 1400.0f : 1000.0f, 400 + logs},
                 sizes.legend,
                 {}};
+  if (lesson.story != nullptr)
+    return with_scene(std::move(figure), lesson.story->sides(), compares ? 1280 : 1000);
   const LessonLook present = lesson_look(lesson, LessonForm::wide, sizes);
   if (!compares && uses_shop_view(lesson.play.scenario(), seen)) {
     Figure shop = shop_figure(cluster_style_of(present));

@@ -38,10 +38,13 @@ void LessonQuestion::read(const LessonPlay& play, bool lecture) {
       judged_.because = concat("The answer is: ", verdict.question->answers[*verdict.right].words);
   }
   const Question* question = play.asked();
-  const bool has_own_slide =
+  bool has_own_slide =
       lecture && is_from_editor(play.scenario()) && play.place() != LessonPlace::last_question;
-  if (has_own_slide && question != nullptr && play.run().lesson()[play.step()].question == nullptr)
-    question = nullptr;  // It belongs to an earlier step.
+  if (has_own_slide && question != nullptr && play.run().lesson()[play.step()].question == nullptr) {
+    // It belongs to an earlier step, which has shown its answer unless that had to wait.
+    has_own_slide = false;
+    if (question->judged <= 1) question = nullptr;
+  }
   if (question != posed_) posed_ = nullptr;
   waiting_ = has_own_slide && posed_ == nullptr ? std::exchange(question, nullptr) : nullptr;
   if (question != voted_on_) switch_votes_to(question, play.question() == nullptr);
@@ -52,7 +55,8 @@ void LessonQuestion::read(const LessonPlay& play, bool lecture) {
     const std::vector<LessonStep> steps = play.run().lesson();
     const size_t judging = play.step() + std::max<size_t>(1, question->judged);
     reveals_here_ = steps[play.step()].question != nullptr &&
-                    (has_own_slide || judging >= steps.size() || steps[judging].question != nullptr);
+                    ((has_own_slide && question->judged <= 1) || judging >= steps.size() ||
+                     steps[judging].question != nullptr);
   }
   // A concept question is the title already.
   asked_.words = play.place() == LessonPlace::last_question ? "" : question->words;

@@ -22,7 +22,7 @@ class LessonQuestion {
   /// Reads the question at `play`'s place. Each question keeps its votes.
   ///
   /// A lecture presents each step of a lesson from the editor as it was written. A step's question then waits
-  /// for pose(), and is answered before the next step.
+  /// for pose(), and is answered before the next step, unless only a later one shows its answer.
   void read(const LessonPlay& play, bool lecture);
   /// Returns whether the step has a question that is not shown yet.
   [[nodiscard]] bool is_waiting() const { return waiting_ != nullptr; }

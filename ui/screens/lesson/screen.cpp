@@ -26,6 +26,7 @@ LessonScreen::~LessonScreen() = default;
 
 void LessonScreen::start(std::unique_ptr<LessonPlay> play) {
   play_ = std::move(play);
+  story_ = LessonStory::of(play_->run());
   if (in_lab_) lecture_ = false;  // Only the lesson that was left for the lab returns as a lecture.
   in_lab_ = black_ = false;
   question_ = {};
@@ -94,12 +95,22 @@ void LessonScreen::arrive() {
            play_->place(), play_->draws(), lesson_values(*play_, seen(), playhead_.beside())};
   question_.read(*play_, lecture_);
   task_.read(*play_, seen());
+  if (LessonStory* story = shown_story()) story->follow(play_->run());
   terms_ = lesson_terms(state());
   news_ = lesson_announcement(state());
 }
 
+LessonStory* LessonScreen::shown_story() const {
+  const LessonPlace place = play_->place();
+  const bool is_own_run = place != LessonPlace::task && place != LessonPlace::rule_off &&
+                          place != LessonPlace::hook && place != LessonPlace::hook_again;
+  return is_own_run ? story_.get() : nullptr;
+}
+
 void LessonScreen::move_here() {
-  if (!playhead_.begin_moving(*play_)) arrive();
+  LessonStory* story = shown_story();
+  if (story != nullptr || !playhead_.begin_moving(*play_)) arrive();
+  if (story != nullptr && state().is_at_step()) story->replay();
 }
 
 void LessonScreen::follow(TaskEffect effect) {
@@ -119,6 +130,7 @@ bool LessonScreen::advance(double now_s, bool still) {
 
 void LessonScreen::go_on() {
   if (playhead_.moving()) return arrive();
+  if (story_ && story_->view().finish_motion()) return;
   task_.dismiss();
   if (question_.is_waiting()) {
     question_.pose();
@@ -297,8 +309,11 @@ LessonScreen::Wish LessonScreen::draw_side(Context& context, const Rect& area, c
     const std::vector<Offer> offers = lesson_offers(state());
     if (const std::optional<size_t> pressed = draw_offers(context, area, look, offers))
       return take_offer(context, offers[*pressed].kind);
-  } else if (const std::optional<size_t> option = draw_options(context, area, look, question_.asked())) {
-    choose(*option);
+  } else {
+    // A lecture's heading is the question, and a scene needs the room, as in the lab's vote.
+    const bool is_row = lecture_ && shown_story() != nullptr && state().is_at_step();
+    if (const auto option = (is_row ? draw_option_row : draw_options)(context, area, look, question_.asked()))
+      choose(*option);
   }
   return Wish::none;
 }
@@ -372,7 +387,7 @@ LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarVi
   const LessonForm form = form_of(view.width() / scale(), view.height() / scale(), lecture_);
   const bool has_own_layout = lesson.is_at(LessonPlace::last_question) || lesson.is_at(LessonPlace::task) ||
                               lesson.is_at(LessonPlace::end);
-  if (playhead_.beside() != nullptr && !has_own_layout &&
+  if (playhead_.beside() != nullptr && !has_own_layout && lesson.story == nullptr &&
       (form == LessonForm::lecture || form == LessonForm::phone))
     return draw_bare_comparison(context, view, bar, next_title);
 

@@ -87,7 +87,7 @@ class LessonScreen {
   std::array<SideName, 2> names_of_sides() const { return lesson_side_names(state()); }
   /// Starts to replay the way to the current step. Returns its length in seconds, which may be 0.
   double replay_step() {
-    go_again();
+    if (play_->again() && !playhead_.begin_moving(*play_)) arrive();
     return playhead_.length_s();
   }
   /// A question is open: nothing on the screen, the lab's parts included, may answer it.
@@ -102,8 +102,10 @@ class LessonScreen {
 
  private:
   ShownLesson state() const {
-    return {*play_, told_, playhead_, question_, task_, lecture_, exports_packages_};
+    return {*play_, told_, playhead_, question_, task_, lecture_, exports_packages_, shown_story()};
   }
+  /// Returns null unless the present place shows the lesson's own run, and that was made from a story.
+  LessonStory* shown_story() const;
   void begin_what_if();
   void end_what_if();
   void go_on();
@@ -127,6 +129,7 @@ class LessonScreen {
 
   std::unique_ptr<LessonPlay> play_;
   std::unique_ptr<WhatIfScreen> what_if_;  ///< Null except in a lecture.
+  std::unique_ptr<LessonStory> story_;
   ToldPlace told_;
   LessonPlayhead playhead_;
   LessonQuestion question_;

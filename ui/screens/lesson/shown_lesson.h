@@ -7,6 +7,7 @@
 #include "ui/screens/lesson/lesson_playhead.h"
 #include "ui/screens/lesson/lesson_question.h"
 #include "ui/screens/lesson/task_attempt.h"
+#include "ui/screens/player/lesson_story.h"
 
 namespace paxoscope::ui {
 
@@ -29,6 +30,7 @@ struct ShownLesson {
   const TaskAttempt& task;
   bool lecture;
   bool exports_packages = true;  ///< The platform can export an LMS package.
+  LessonStory* story = nullptr;  ///< Null unless the picture is the scene of a story.
 
   [[nodiscard]] bool is_at(LessonPlace place) const { return told.place == place; }
   [[nodiscard]] bool is_at_step() const { return is_at(LessonPlace::step) || is_at(LessonPlace::question); }

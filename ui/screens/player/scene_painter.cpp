@@ -70,8 +70,9 @@ struct ComparisonPlan {
   std::array<float, 2> words = {};
   std::array<float, 2> pictures = {};
 
+  /// A height of 0 stands for any.
   ComparisonPlan(ImVec2 size, std::span<const SceneSide> sides, const SceneStyle& style)
-      : is_stacked(style.is_stacked || size.x < px(860)) {
+      : is_stacked(size.x < px(860) && (size.y == 0 || size.x < 3 * size.y)) {
     const float whole = size.x - 2 * margin;
     side_width = is_stacked ? whole : std::floor(whole / 2) - margin;
     if (!style.remark.empty()) remark = remark_card_height(whole, closing_style(), style.remark) + gap;
@@ -98,9 +99,9 @@ class SidesPainter {
   SidesPainter(Context& context, std::span<const SceneSide> sides, const SceneStyle& style)
       : context_(context), sides_(sides), style_(style) {}
 
-  SymbolSet draw(const Rect& area) {
+  std::optional<Item> draw(const Rect& area) {
     sides_.size() == 1 ? draw_single(area) : draw_comparison(area);
-    return symbols_;
+    return picked_;
   }
 
  private:
@@ -117,7 +118,10 @@ class SidesPainter {
     StageStyle stage = sides_[side].stage;
     stage.is_passive = !style_.on_side;
     stage.instance = stage.is_passive ? static_cast<int>(side) : 0;
-    symbols_.bits |= sides_[side].scene.draw_cluster(own, area, stage, style_.ignores_pointer).bits;
+    // A message has another ID on the right.
+    stage.aim = side == 1 && style_.aim == Aim::message ? Aim::nothing : style_.aim;
+    if (const auto picked = sides_[side].scene.draw_cluster(own, area, stage, style_.ignores_pointer).picked)
+      picked_ = picked;
   }
 
   void draw_single(const Rect& area) {
@@ -175,23 +179,34 @@ class SidesPainter {
   Context& context_;
   std::span<const SceneSide> sides_;
   const SceneStyle& style_;
-  SymbolSet symbols_;
+  std::optional<Item> picked_;
 };
 
 }  // namespace
 
-SymbolSet draw_scene(Context& context, const Rect& area, std::span<const SceneSide> sides,
-                     const SceneStyle& style) {
+std::optional<Item> draw_scene(Context& context, const Rect& area, std::span<const SceneSide> sides,
+                               const SceneStyle& style) {
   return SidesPainter(context, sides, style).draw(area);
 }
 
-float scene_height(float width, std::span<const SceneSide> sides, const SceneStyle& style) {
-  constexpr float kMinClusterHeight = 320, kTableText = 17, kTableMargins = 16;
-  if (sides.size() == 2) return ComparisonPlan({width, 0}, sides, style).height();
-  const float table_width = lay_out_scene({{}, {width, px(kMinClusterHeight)}}, false).table.width();
-  return std::max(
-      px(kMinClusterHeight),
-      subject_picture_height(table_width, sides[0].scene.picture(), kTableText) + px(kTableMargins));
+Figure with_scene(Figure figure, std::span<const SceneSide> sides, float css_width) {
+  constexpr float kMinClusterHeight = 300, kTableText = 15, kSpareHeight = 110;
+  const SceneStyle style{.tells_sides = false};
+  const bool on_phone = phone();
+  use_phone(false);
+  const float table_width = lay_out_scene({{}, {px(css_width), px(kMinClusterHeight)}}, false).table.width();
+  const float height =
+      sides.size() == 2 ? ComparisonPlan({px(css_width), 0}, sides, style).height()
+                        : std::max(px(kMinClusterHeight),
+                                   subject_picture_height(table_width, sides[0].scene.picture(), kTableText) +
+                                       px(kSpareHeight));
+  use_phone(on_phone);
+  figure.size = {css_width, std::ceil(height / scale())};
+  figure.draw = [sides, style](Context& context, const Rect& area) {
+    draw_scene(context, area, sides, style);
+    return SymbolSet();
+  };
+  return figure;
 }
 
 }  // namespace paxoscope::ui

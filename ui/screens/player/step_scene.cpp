@@ -58,8 +58,8 @@ void StepScene::advance(double now_s, const Observation& seen) {
   before_ ? motion_.advance(now_s, before_->seen, seen) : motion_.finish();
 }
 
-SymbolSet StepScene::draw_cluster(Context& context, const Rect& area, StageStyle style,
-                                  bool ignores_pointer) const {
+ClusterResult StepScene::draw_cluster(Context& context, const Rect& area, StageStyle style,
+                                      bool ignores_pointer) const {
   const StepMotion::Flight* flight = motion_.flight();
   Frame frame = flight != nullptr ? context.frame.with(flight->seen, colours_)
                                   : context.frame.with(cluster_ ? *cluster_ : context.frame.observation,
@@ -81,7 +81,7 @@ SymbolSet StepScene::draw_cluster(Context& context, const Rect& area, StageStyle
   ImVec2& pointer = ImGui::GetIO().MousePos;
   const ImVec2 position = pointer;
   if (ignores_pointer) pointer = {-FLT_MAX, -FLT_MAX};
-  SymbolSet symbols = draw_stage(shown, area, style);
+  ClusterResult result = draw_stage(shown, area, style);
   pointer = position;
   if (context.selection.server == 0) context.selection.server = selected;
   // These views have no panel that shows a chosen message, so a click offers what can be done to it. A
@@ -96,7 +96,7 @@ SymbolSet StepScene::draw_cluster(Context& context, const Rect& area, StageStyle
                 server_name(frame.observation, message.to));
   if (!words.empty())
     context.semantics.add("lost messages", SemanticRole::text, "Lost messages", words, area);
-  return symbols;
+  return result;
 }
 
 }  // namespace paxoscope::ui

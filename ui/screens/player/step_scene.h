@@ -30,7 +30,8 @@ class StepScene {
 
   /// Draws the cluster of `context`'s frame. A pointer that rests on it during a talk would cover it with
   /// tooltips, so that can be ignored.
-  SymbolSet draw_cluster(Context& context, const Rect& area, StageStyle style, bool ignores_pointer) const;
+  ClusterResult draw_cluster(Context& context, const Rect& area, StageStyle style,
+                             bool ignores_pointer) const;
 
  private:
   struct EarlierStep {

@@ -50,14 +50,12 @@ bool StoryView::work(uint64_t max_events) {
 void StoryView::arrive(const StoryPlayer::Events& from) {
   arrival_ = Arrival{from, player_.events(), true};
   described_.reset();
-  follow_step();
 }
 
 void StoryView::arrive_at_action() {
   const StoryPlayer::Events now = player_.events();
   if (sides_[0].seen.event.number + 1 == now[0]) before_actions_[now[0] - 1] = told_;
   arrival_ = Arrival{{now[0] - 1, std::max<uint64_t>(now[1], 1) - 1}, now};
-  follow_step();
 }
 
 void StoryView::stand_still() {

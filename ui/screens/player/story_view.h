@@ -53,7 +53,7 @@ class StoryView {
   /// Lets the view follow the step at the run's current event, once the story has it. That does nothing while
   /// the player keeps to one subject.
   void follow_step() { followed_ = player_.events(); }
-  /// Shows with motion how the run has come from `from` to its current event, and follows that step.
+  /// Shows with motion how the run has come from `from` to its current event.
   void arrive(const StoryPlayer::Events& from);
   /// The same for the action that the user has just performed.
   void arrive_at_action();

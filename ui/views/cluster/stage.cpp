@@ -160,7 +160,7 @@ std::vector<std::string> network_headings(const Frame& frame) {
           count};
 }
 
-SymbolSet draw_stage(Context& context, const Rect& area, const StageStyle& style) {
+ClusterResult draw_stage(Context& context, const Rect& area, const StageStyle& style) {
   ServerId& eyes = context.selection.eyes;
   if (server_of(context.frame.observation, eyes) == nullptr) eyes = 0;
   ClusterStyle cluster{.top_margin = style.has_heading ? kStageHeading : 0};
@@ -179,19 +179,19 @@ SymbolSet draw_stage(Context& context, const Rect& area, const StageStyle& style
     if (!phone()) cluster.label_size = 16, cluster.message_size = 14;
   }
   if (style.is_passive) cluster.input = ClusterStyle::Input::aim;
+  cluster.aim = style.aim;
   cluster.instance = style.instance;
   cluster.quorum_marks = style.quorum_marks;
   cluster.explains_progress = style.explains_progress;
   if (style.has_heading)
     draw_stage_heading(context, {area.min, {area.max.x, area.min.y + px(kStageHeading)}}, style);
-  if (eyes == 0) return draw_cluster(context, area, cluster).symbols;
+  if (eyes == 0) return draw_cluster(context, area, cluster);
   const Observation known = as_seen_by(context.frame.observation, context.frame.timeline, eyes);
   const Timeline colours = colours_only(context.frame.timeline);
   Frame limited = context.frame.with(known, colours);
   limited.progress = nullptr;
   Context picture = context.with(limited);
-  return draw_cluster(picture, {area.min, {area.max.x, area.max.y - draw_beliefs(context, area)}}, cluster)
-      .symbols;
+  return draw_cluster(picture, {area.min, {area.max.x, area.max.y - draw_beliefs(context, area)}}, cluster);
 }
 
 }  // namespace paxoscope::ui

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "ui/kit/view.h"
-#include "ui/views/logs/legend/legend.h"
+#include "ui/views/cluster/cluster_view.h"
 
 namespace paxoscope::ui {
 
@@ -31,11 +31,11 @@ struct StageStyle {
   bool tells_heartbeat = false;            ///< Keeps its heartbeats, and labels those of the current event.
   std::span<const ArrowRecord> lost = {};  ///< The messages that were lost on the way to the step.
   bool is_passive = false;                 ///< The user cannot act on it, and its heading has no buttons.
+  Aim aim = Aim::nothing;                  ///< What can still be picked in a passive one.
   int instance = 0;                        ///< As in ClusterStyle.
 };
 
-/// Returns what it has drawn, for a legend.
-SymbolSet draw_stage(Context& context, const Rect& area, const StageStyle& style = {});
+ClusterResult draw_stage(Context& context, const Rect& area, const StageStyle& style = {});
 
 /// Describes the links from the longest wording to the shortest: "Partition A, B | C, D, E", "Partitioned".
 std::vector<std::string> network_headings(const Frame& frame);

@@ -35,6 +35,8 @@ struct StepChoice {
   TimeUs first_us = 0;                  ///< Earlier steps only set the stage.
   std::optional<Subject> subject = {};  ///< If there is one, the steps of other subjects are passed over.
   bool is_brief = false;                ///< The steps that only confirm an earlier one are passed over.
+  std::vector<uint64_t> events =
+      {};  ///< If there are any, an author has kept only the steps at these events.
 
   bool operator==(const StepChoice&) const = default;
 };

@@ -52,8 +52,14 @@ std::vector<ToldMoment> slides_of_run(Run& run, const StoryPlayer& player) {
     const StoryStep& step = *stop.steps[0];
     run.seek(step.event);
     ToldStep told = tell_step_of(run, story, step, chosen);
-    if (stop.is_rest && step.find(Stage::rest)->rest() == Rest::settled)
-      told.headline = "How it ends";  // A student cannot act.
+    if (stop.is_rest && step.find(Stage::rest)->rest() == Rest::settled) {
+      // The headline ends with an invitation to act, which a student cannot do. A result may precede that.
+      if (std::string result = first_sentence_of(told.headline); result != told.headline) {
+        append_sentences(result, told.reason);
+        told.reason = std::move(result);
+      }
+      told.headline = "How it ends";
+    }
     if (!chosen) view = view_at_step(story.catalogue(), step, told.subject, view);
     ToldMoment slide = slide_of(run, told, step_label(story, step, chosen));
     slide.words.view = view_of(view, run.observe({1, 0}));

@@ -155,4 +155,11 @@ Scenario scenario_as_played(const Run& run, const Run* beside, const std::vector
   return scenario;
 }
 
+uint64_t event_without_pauses(const Run& run) {
+  uint64_t event = run.event();
+  for (const PerformedAction& performed : run.simulation().performed_actions())
+    if (!performed.action && performed.event <= run.event()) --event;
+  return event;
+}
+
 }  // namespace paxoscope

@@ -28,4 +28,7 @@ void use_protocols_of(const Run& run, const Run* beside, Scenario& scenario);
 /// have done later is left out.
 Scenario scenario_as_played(const Run& run, const Run* beside, const std::vector<ToldMoment>& told);
 
+/// Returns the number that `run`'s current event has in a script that does not pause for narration.
+uint64_t event_without_pauses(const Run& run);
+
 }  // namespace paxoscope
