@@ -1,7 +1,7 @@
 // Exported drawings stay well-formed XML whatever a scenario's text contains.
 #include "tests/ui/shown.h"
 #include "ui/kit/svg/svg.h"
-#include "ui/views/figures/sheet.h"
+#include "ui/screens/lesson/host/handout.h"
 
 namespace paxoscope::ui::escaping_test {
 

@@ -9,7 +9,7 @@
 #include "tests/lab/fixture.h"
 #include "tests/ui/layout/layout_faults_of.h"
 #include "tests/ui/shown.h"
-#include "ui/views/figures/sheet.h"
+#include "ui/screens/lesson/host/handout.h"
 
 namespace paxoscope::ui::first_lesson_test {
 

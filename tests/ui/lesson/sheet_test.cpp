@@ -2,7 +2,7 @@
 #include "scenarios/builtin.h"
 #include "tests/ui/shown.h"
 #include "ui/kit/svg/svg.h"
-#include "ui/views/figures/sheet.h"
+#include "ui/screens/lesson/host/handout.h"
 
 namespace paxoscope::ui {
 namespace {

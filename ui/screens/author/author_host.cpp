@@ -7,7 +7,7 @@
 #include "ui/kit/widgets.h"
 #include "ui/screens/author/field.h"
 #include "ui/screens/common/simulated_source.h"
-#include "ui/views/figures/sheet.h"
+#include "ui/screens/lesson/host/handout.h"
 
 namespace paxoscope::ui {
 

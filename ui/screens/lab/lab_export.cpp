@@ -5,10 +5,10 @@
 #include "engine/export/trace.h"
 #include "engine/recording/live_trace.h"
 #include "engine/run/experiment_file.h"
+#include "ui/screens/lesson/host/handout.h"
 #include "ui/views/figures/figure.h"
 #include "ui/views/figures/focus_figure.h"
 #include "ui/views/figures/pictures.h"
-#include "ui/views/figures/sheet.h"
 #include "ui/views/log_column/future_selection.h"
 #include "ui/views/recording/tested_frame.h"
 

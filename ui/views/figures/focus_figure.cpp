@@ -27,8 +27,7 @@ std::string focus_description(const Observation& seen, const StepFocus& focus) {
 
 }  // namespace
 
-Figure focus_figure(const Frame& frame, const FocusStyle& style) {
-  constexpr float kWidth = 1000;
+Figure focus_figure(const Frame& frame, const FocusStyle& style, float css_width) {
   // Measuring draws nothing, so the context's outputs are thrown away.
   DetachedState detached;
   const Context measuring = detached.context(frame);
@@ -44,7 +43,7 @@ Figure focus_figure(const Frame& frame, const FocusStyle& style) {
   figure.title = concat(name, " at ", time_label(frame.shown_us));
   figure.subtitle = figure_title(frame);
   figure.description = concat(figure.title, ". ", focus_description(frame.observation, style.focus));
-  figure.size = {kWidth, focus_view_height(measuring, px(kWidth), style) / scale() + 8};
+  figure.size = {css_width, focus_view_height(measuring, px(css_width), style) / scale() + 8};
   figure.draw = [style](Context& context, const Rect& area) { return draw_focus_view(context, area, style); };
   return figure;
 }

@@ -7,7 +7,7 @@
 namespace paxoscope::ui {
 
 /// Returns the view for `figure_svg`. `has_focus_view` must hold for the frame's observation.
-Figure focus_figure(const Frame& frame, const FocusStyle& style);
+Figure focus_figure(const Frame& frame, const FocusStyle& style, float css_width = 1000);
 
 /// Shows the introductory lesson's shop. `style` is as for `draw_shop_view`.
 Figure shop_figure(const ClusterStyle& style);

@@ -9,8 +9,8 @@
 #include "ui/chrome/lms_package.h"
 #include "ui/screens/common/revision.h"
 #include "ui/screens/lesson/host/figure_menu.h"
+#include "ui/screens/lesson/host/handout.h"
 #include "ui/screens/lesson/what_if_screen.h"
-#include "ui/views/figures/sheet.h"
 #include "work/saved_run.h"
 
 namespace paxoscope::ui {
