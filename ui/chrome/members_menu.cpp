@@ -33,10 +33,12 @@ ServerSet newcomers(const Observation& seen, ServerSet members, uint32_t count) 
 }
 
 void reconfigure_to(Context& context, ServerSet members) {
+  std::vector<Action> actions;
   for (const ServerId id : servers_in(members))
     if (server_of(context.frame.observation, id) == nullptr)
-      perform(context, {.kind = ActionKind::add_spare, .a = id});
-  perform(context, {.kind = ActionKind::reconfigure, .groups = {members}});
+      actions.push_back({.kind = ActionKind::add_spare, .a = id});
+  actions.push_back({.kind = ActionKind::reconfigure, .groups = {members}});
+  perform_together(context, std::move(actions));
 }
 
 }  // namespace

@@ -112,6 +112,7 @@ struct SetSpeed {
 };
 struct Perform {
   Action action;
+  bool joins_previous = false;  ///< One choice of the user made both, so one Undo takes back both.
 };
 struct Step {
   Stop until = StepUnit::change;

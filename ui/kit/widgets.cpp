@@ -168,6 +168,10 @@ void perform(Context& context, Action action) {
   ask(context, cmd::Perform{std::move(action)});
 }
 
+void perform_together(Context& context, std::vector<Action> actions) {
+  for (size_t i = 0; i < actions.size(); ++i) ask(context, cmd::Perform{std::move(actions[i]), i > 0});
+}
+
 bool button(Context& context, std::string_view key, const Rect& rect, ButtonStyle style,
             std::string_view label, std::string_view word, const char* icon_text, bool enabled,
             bool selected) {

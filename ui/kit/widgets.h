@@ -29,6 +29,8 @@ Command play_or_pause(bool playing);
 void ask_time(Context& context, TimeUs time_us);
 /// Asks it to do something to the run.
 void perform(Context& context, Action action);
+/// Performs `actions` in order, as one step for Undo.
+void perform_together(Context& context, std::vector<Action> actions);
 
 /// The pointer is in the rectangle and nothing on top of the views has it.
 bool hovered(const Rect& rect);

@@ -292,6 +292,16 @@ TEST_CASE("subjects: one Undo takes back a replacement") {
   CHECK(lab.app.run()->journal().empty());
 }
 
+TEST_CASE("subjects: one Undo takes back both actions of a suggestion, and no earlier one") {
+  Lab lab;
+  lab.act_on("Propose", "A");
+  lab.click_through();
+  lab.press("Isolate A with a write");
+  CHECK(lab.app.run()->journal().size() == 3);
+  lab.press("Undo the last action");
+  CHECK(lab.app.run()->journal().size() == 1);
+}
+
 TEST_CASE("subjects: Back from the user's own action shows the step that they had read") {
   Lab lab;
   for (const char* label : {"Crash the leader", "Next"}) lab.press(label);

@@ -61,19 +61,6 @@ std::string step_announcement(const std::vector<LessonStep>& steps, size_t step)
   return spoken(reached.question == nullptr ? words : concat(words, " Predict: ", reached.question->words));
 }
 
-/// Returns how many of the last actions one Undo takes back: a reconfiguration goes with the spares started
-/// for it.
-size_t count_joint_actions(const std::vector<JournalEntry>& journal) {
-  if (journal.empty() || journal.back().action.kind != ActionKind::reconfigure) return 1;
-  size_t count = 1;
-  for (auto spare = journal.rbegin() + 1;
-       spare != journal.rend() && spare->action.kind == ActionKind::add_spare &&
-       spare->after_event + count == journal.back().after_event;
-       ++spare)
-    ++count;
-  return count;
-}
-
 /// Returns the cluster size that comes with choosing `protocol`, or 0 if the size stays.
 uint32_t size_after_choosing(const std::string& protocol, const Run& run) {
   const Scenario& scenario = run.scenario();
@@ -592,14 +579,7 @@ void LabScreen::apply_to_player(const PlayerCommand& command) {
     extend_run();
     run = player_.simulator();
   }
-  const size_t actions = run != nullptr ? run->journal().size() : 0;
-  const size_t joint = std::holds_alternative<cmd::Undo>(command) && view() && run != nullptr
-                           ? count_joint_actions(run->journal())
-                           : 1;
   player_.apply(command, shell_);
-  // The first Undo may have taken back a change of the rules instead.
-  for (size_t undone = 1; undone < joint && run->journal().size() + undone == actions; ++undone)
-    player_.apply(command, shell_);
   if (std::holds_alternative<cmd::Perform>(command) && run != nullptr && !run->journal().empty() &&
       run->journal().back().after_event + 1 == run->event())
     subjects_.show_action();

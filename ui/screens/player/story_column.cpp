@@ -143,7 +143,7 @@ class ColumnPainter {
     std::vector<ChoiceCard> cards;
     for (const Suggestion& one : column_.suggestions) cards.push_back({one.title, one.question});
     if (const std::optional<size_t> chosen = draw_cards("suggestion", area, cards, kMaxSuggestions))
-      for (const Action& action : column_.suggestions[*chosen].actions) perform(context_, action);
+      perform_together(context_, column_.suggestions[*chosen].actions);
   }
 
   void draw_invitations(const Rect& area) {

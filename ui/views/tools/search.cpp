@@ -140,7 +140,7 @@ std::string result_of(const Search& search, const Frame& frame) {
 void show_found(Context& context, const Search& search) {
   ask(context, cmd::SeekEvent{search.event + 1});  // only an action in the past starts a branch
   ask(context, cmd::SeekEvent{search.event});
-  for (const Action& action : spread_in_time(search.result.path, context.frame.end_us - search.start_us)) perform(context, action);
+  perform_together(context, spread_in_time(search.result.path, context.frame.end_us - search.start_us));
   ask(context, cmd::ShowStage{});
 }
 

@@ -205,7 +205,7 @@ bool draw_group_row(Context& context, Rect& free, const FoldedGroup& group, bool
     const float inset = px(phone() ? 2 : 4);
     const Rect button{{right - px(96), row.min.y + inset}, {right, row.max.y - inset}};
     if (bar_button(context, group.key + " action", button, {.word = group.action_word}))
-      for (const Action& action : group.actions) perform(context, action);
+      perform_together(context, group.actions);
     right = button.min.x - px(6);
   }
   const float middle = row.middle().y, left = row.min.x + px(44);

@@ -120,8 +120,7 @@ class ProgressPage {
     if (is_long) look.word = "Repair";
     const Rect button{{left_, y_}, {left_ + bar_button_width(look), y_ + height}};
     reveal_if_focused("progress repair", button);
-    if (bar_button(context_, "progress repair", button, look))
-      for (const Action& action : repair->actions) perform(context_, action);
+    if (bar_button(context_, "progress repair", button, look)) perform_together(context_, repair->actions);
     y_ = button.max.y + px(4);
     y_ += paragraph(&canvas(), {left_, y_}, right_ - left_, 13, 18, ink.body,
                     with_bound_units(is_long ? repair_sentences(*repair, context_.frame.observation.names)

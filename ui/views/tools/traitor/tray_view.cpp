@@ -237,7 +237,7 @@ std::vector<Action> draw_tray(Context& context, const Rect& area, const TrayStyl
 }
 
 void draw_traitor_panel(Context& context, const Rect& area) {
-  for (Action& action : draw_tray(context, area, {.rewrites = true})) perform(context, std::move(action));
+  perform_together(context, draw_tray(context, area, {.rewrites = true}));
 }
 
 }  // namespace paxoscope::ui
