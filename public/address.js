@@ -80,6 +80,7 @@ export function watchAddress(app, simulation, library, wake) {
     await goTo(link.at, mine);
     if (link.runMemo && mine === asked) app.recallRun(link.runMemo);
     if (kViewNames.includes(link.view) && mine === asked) app.showLabView(kViewNames.indexOf(link.view));
+    if (link.follow && mine === asked) app.followStory(link.follow === '1');
     if (link.isCopy && mine === asked) app.workOnCopy();
   }
 

@@ -64,11 +64,11 @@ async function start() {
   const drawAhead = createAhead(app);
   const library = createLibrary(app, () => frames.wake());
   const Simulation = simulationClass(app);
-  // A link to the run on the screen also names the lab's open view.
+  // A link to the run on the screen also names the lab's open view, and whether that follows the story.
   const simulation = new (class extends Simulation {
     place() {
       const place = super.place();
-      return place && {...place, view: kViewNames[app.labView()]};
+      return place && {...place, view: kViewNames[app.labView()], follow: app.labFollows()};
     }
   })(app.shownEngine());
   const mirror = createMirror(app, canvas, () => frames.wake(), () => text.on());

@@ -86,8 +86,8 @@ async function* readAll(stream) {
   }
 }
 
-/** The hash (with `#`) for {scenario, protocol, seed, at, step, view, edition, off, servers, right, rightSeed, rightOff, journal, source, version}. */
-export async function encodeLink({scenario, protocol, seed, at, step, view, edition, off, servers, right, rightSeed, rightOff, journal, source,
+/** The hash (with `#`) for {scenario, protocol, seed, at, step, view, follow, edition, off, servers, right, rightSeed, rightOff, journal, source, version}. */
+export async function encodeLink({scenario, protocol, seed, at, step, view, follow, edition, off, servers, right, rightSeed, rightOff, journal, source,
   version = kLinkVersion}) {
   // A link names its edition in `e`, not in its journal.
   const {edition: marked, actions} = splitJournal(journal);
@@ -97,6 +97,7 @@ export async function encodeLink({scenario, protocol, seed, at, step, view, edit
   if (at) query.set('at', at);
   if (step) query.set('step', step);
   if (view) query.set('view', view);
+  if (follow) query.set('follow', follow);
   if (edition && (source === null || source === undefined)) query.set('e', edition);
   if (off) query.set('off', off);
   if (servers) query.set('n', servers);
@@ -159,6 +160,10 @@ export async function decodeLink(hash) {
     if (!kViewNames.includes(link.view)) {
       throw new Error("The link is damaged: 'view' must be election, leader-change, logs, futures or reconfiguration.");
     }
+  }
+  if (query.has('follow')) {
+    link.follow = query.get('follow');
+    if (link.follow !== '0' && link.follow !== '1') throw new Error("The link is damaged: 'follow' must be 0 or 1.");
   }
   const {edition: marked, actions} = splitJournal(link.journal);
   link.edition ||= marked;

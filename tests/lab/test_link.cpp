@@ -76,6 +76,8 @@ TEST_SUITE("link") {
       CHECK(read_link(before + text) == expected);
     CHECK(encode_link(expected) == "#" + text);
     CHECK(read_link("#v1/chained").protocol.empty());
+    CHECK(encode_link(read_link("#v1/chained/raft?view=logs&follow=0")) ==
+          "#v1/chained/raft?view=logs&follow=0");
     CHECK(read_link("#v1/chained?view=futures").view == Subject::futures);
     CHECK(encode_link(read_link("#v1/chained/raft?view=leader-change")) == "#v1/chained/raft?view=leader-change");
     CHECK(!read_link("#v1/chained").at.has_value());
@@ -146,6 +148,7 @@ TEST_SUITE("link") {
         {"#v1/chained/omnipaxos/more", "not valid"},
         {"hello", "not valid"},
         {"#v1/chained/omnipaxos?view=log", "'view' must be"},
+        {"#v1/chained/omnipaxos?follow=no", "'follow' must be"},
         {"#v1/%/omnipaxos", "stray %"},
         {"#v1/%ff/omnipaxos", "stray %"},
         {"#v1/no-such-scenario/omnipaxos", "no scenario named 'no-such-scenario'"},

@@ -225,6 +225,11 @@ void App::show_lab_view(Subject view) {
   wake();
 }
 
+void App::follow_story(bool follows) {
+  if (runs_.holder() == ScreenId::lab) runs_.lab().set_following(follows);
+  wake();
+}
+
 void App::play(bool on) {
   runs_.player().play(on && navigator_.is_at(runs_.holder()) && !navigator_.is_at(ScreenId::lesson));
   wake();

@@ -131,6 +131,9 @@ class App {
   std::optional<Subject> lab_view() const { return runs_.holder() == ScreenId::lab ? runs_.lab().view() : std::nullopt; }
   /// Shows run() in one of the lab's views, as a link does. If its protocol lacks the view, a notice says so.
   void show_lab_view(Subject view);
+  /// Returns whether that view follows the story, or nothing if it does what a link would by default.
+  std::optional<bool> lab_follows() const { return lab_view() ? runs_.lab().chosen_following() : std::nullopt; }
+  void follow_story(bool follows);
   LabScreen& lab_screen() { return runs_.lab(); }
   /// Sets a breakpoint in the lab's run, as parse_breakpoint() reads it.
   Result<void> add_breakpoint(std::string_view text) { return runs_.lab().debugger().add_breakpoint(text); }

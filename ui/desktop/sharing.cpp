@@ -110,6 +110,7 @@ void Sharing::reload() {
 std::string Sharing::link() const {
   Link link = link_to(*app_.run(), source());
   link.view = app_.lab_view();
+  link.follows = app_.lab_follows();
   return encode_link(link);
 }
 
@@ -132,6 +133,7 @@ Result<void> Sharing::resume(const std::string& text, const std::string& file, c
   remember(**run, std::string(linked_text(*link)), file);
   app_.load(std::move(*run));
   if (link->view) app_.show_lab_view(*link->view);
+  if (link->follows) app_.follow_story(*link->follows);
   if (std::string now; read_file(file, now) && hash_of_file(now) == hash) file_text_ = now;
   else reload();
   if (is_whole) return {};
@@ -160,6 +162,7 @@ Result<void> Sharing::open_link_text(const std::string& text) {
   load(std::move(*run), std::string(linked_text(*link)));
   if (link->step != 0 && app_.lesson_screen().in_front()) app_.lesson_screen().go_to(link->step);
   if (link->view) app_.show_lab_view(*link->view);
+  if (link->follows) app_.follow_story(*link->follows);
   return {};
 }
 

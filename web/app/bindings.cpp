@@ -43,6 +43,12 @@ int lab_view() {
   const std::optional<Subject> view = Screen::instance().app().lab_view();
   return view ? static_cast<int>(*view) : -1;
 }
+/// Returns the value of a link's `follow`, which is empty for the default.
+std::string lab_follows() {
+  const std::optional<bool> follows = Screen::instance().app().lab_follows();
+  return !follows ? "" : *follows ? "1" : "0";
+}
+void follow_story(bool follows) { Screen::instance().app().follow_story(follows); }
 void show_lab_view(unsigned subject) { Screen::instance().app().show_lab_view(static_cast<Subject>(subject)); }
 bool lecturing() { return Screen::instance().app().presenting(); }
 void show_home() { Screen::instance().app().show_home(); }
@@ -149,6 +155,8 @@ EMSCRIPTEN_BINDINGS(paxoscope_app) {
   emscripten::function("lessonLeads", &lesson_leads);
   emscripten::function("lecturing", &lecturing);
   emscripten::function("labView", &lab_view);
+  emscripten::function("labFollows", &lab_follows);
+  emscripten::function("followStory", &follow_story);
   emscripten::function("showLabView", &show_lab_view);
   emscripten::function("showHome", &show_home);
   emscripten::function("showSection", &show_section);

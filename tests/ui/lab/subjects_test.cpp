@@ -312,6 +312,17 @@ TEST_CASE("subjects: Back from the user's own action shows the step that they ha
   CHECK(lab.headline() == read);
 }
 
+TEST_CASE("subjects: a link says that the view does not follow the story only if the user chose so") {
+  Lab lab;
+  lab.act_on("Crash", "A");
+  CHECK(lab.app.lab_follows() == std::nullopt);
+  lab.press("Follow the story");
+  CHECK(lab.app.lab_follows() == false);
+  lab.app.follow_story(true);
+  lab.settle();
+  CHECK(lab.find("Follow the story")->state == 1);
+}
+
 TEST_CASE("subjects: any other run opens in Everything, unless its link names a view that it has") {
   Shown shown("leader-crash", 0, 1440);
   CHECK(shown.find("View: Everything")->state == 1);

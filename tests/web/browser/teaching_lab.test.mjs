@@ -238,5 +238,13 @@ test('a newcomer steps through a leader change with a clicker, and a reload or a
     await page.getByRole('heading', {name: /^E has a quorum of promises/}).waitFor();
     await show(link);
     await adoption.waitFor();
+
+    await pressAll('Follow the story');
+    const following = await page.evaluate(() => window.paxoscope.simulation.permalink());
+    assert.match(following, /&follow=1&/);
+    await page.reload();
+    await ready();
+    await settled();
+    assert.match(await page.evaluate(() => window.paxoscope.simulation.permalink()), /&follow=1&/);
   });
 });

@@ -70,6 +70,9 @@ class LabScreen final : public AppScreen {
   [[nodiscard]] bool has_unsaved_work();
   /// Opens the view that a link names. If the run has no such view, a notice says so.
   void show_linked_view(Subject view);
+  [[nodiscard]] std::optional<bool> chosen_following() const { return subjects_.chosen_following(); }
+  /// Lets the view follow the story from the next step on, or keeps it to its subject.
+  void set_following(bool follows) { subjects_.set_follows(follows); }
   LabDebugger& debugger() { return debugger_; }
   Workspace& workspace() { return workspace_; }
 

@@ -86,10 +86,18 @@ void SubjectWorkspace::attach(const RunSource* source) {
                            : std::make_unique<StoryView>(*recording, *catalogue_);
   decisions_ = {};
   vote_.close_all();
-  // A demonstration keeps to its own subject until the user takes part.
-  follows_ = demonstration_ == nullptr || demonstration_ == &demonstrations().front() ||
-             !run_->journal().empty() || run_->beside() != nullptr;
+  follows_ = follows_by_default();
   open(subject_);
+}
+
+bool SubjectWorkspace::follows_by_default() const {
+  // A demonstration keeps to its own subject until the user takes part.
+  return demonstration_ == nullptr || demonstration_ == &demonstrations().front() ||
+         !run_->journal().empty() || run_->beside() != nullptr;
+}
+
+std::optional<bool> SubjectWorkspace::chosen_following() const {
+  return follows_ == follows_by_default() ? std::nullopt : std::optional(follows_);
 }
 
 StepChoice SubjectWorkspace::choice() const {

@@ -50,6 +50,8 @@ class SubjectWorkspace {
   void open_likeliest();
   /// While the view follows the story, each step opens its own. Otherwise Next keeps to the open subject.
   void set_follows(bool follows);
+  /// Returns whether the view follows the story, or nothing if that is as the run would open.
+  [[nodiscard]] std::optional<bool> chosen_following() const;
   /// Lets the view follow the step at the run's current event.
   void follow_step();
   /// Shows the action that the user has just performed, and follows its story.
@@ -92,6 +94,7 @@ class SubjectWorkspace {
 
  private:
   [[nodiscard]] bool compares() const { return view_->player().sides() == 2; }
+  [[nodiscard]] bool follows_by_default() const;
   /// Returns the subject that Next keeps to, if it does not follow the story.
   [[nodiscard]] std::optional<Subject> only_subject() const { return follows_ ? std::nullopt : subject_; }
   /// Adds what only the lab shows of the moment that the view has described.

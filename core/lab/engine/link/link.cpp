@@ -83,6 +83,10 @@ Result<Link> read_query(Link link, bool own, std::string_view query) {
           "The link is damaged: 'view' must be election, leader-change, logs, futures or reconfiguration.");
     link.view = static_cast<Subject>(name - kViewNames);
   }
+  if (const auto follows = query_value(query, "follow")) {
+    if (*follows != "0" && *follows != "1") return fail("The link is damaged: 'follow' must be 0 or 1.");
+    link.follows = *follows == "1";
+  }
   link.seed = query_value(query, "seed").value_or("");
   link.off = query_value(query, "off").value_or("");
   link.right = query_value(query, "right").value_or("");
@@ -135,6 +139,7 @@ std::string encode_link(const Link& link) {
   if (link.at) add("at", std::to_string(*link.at));
   if (link.step != 0) add("step", std::to_string(link.step));
   if (link.view) add("view", view_name(*link.view));
+  if (link.follows) add("follow", *link.follows ? "1" : "0");
   if (link.edition != 0 && !link.source) add("e", std::to_string(link.edition));
   // Commas may stand in a query, and are easier to read.
   const auto add_switches = [&add](const char* name, const std::string& switches) {

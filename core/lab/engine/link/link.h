@@ -36,6 +36,7 @@ struct Link : RunInputs {
   uint64_t step = 0;                       ///< The lesson step to show, from 1; 0 if the link names none.
   uint32_t edition = 0;                    ///< 0 if the link names none; see linked_text().
   std::optional<Subject> view = {};        ///< The lab's view; none stands for Everything.
+  std::optional<bool> follows = {};        ///< Whether the view follows the story; none leaves the default.
   bool operator==(const Link&) const = default;
 };
 
