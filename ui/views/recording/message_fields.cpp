@@ -40,19 +40,20 @@ MessageFieldRow measure_field_row(const Field& field, std::span<const MessageRem
 
 }  // namespace
 
-float draw_message_fields(Context& context, const Scroll& scroll, ImVec2 top_left, float width,
-                          std::span<const Field> fields, std::span<const MessageRemark> remarks) {
+void draw_message_fields(ScrollColumn& column, std::span<const Field> fields,
+                         std::span<const MessageRemark> remarks) {
   float names = 0, height = px(12);
   for (const Field& field : fields)
     names = std::max(names, std::ceil(text_width(Font::mono, kVerbatimSize, field.name)));
-  names = std::min(names, std::floor(width * 0.4f));
-  const float left = top_left.x + px(12), right = top_left.x + width - px(12), values = left + names + px(14);
+  names = std::min(names, std::floor(column.width() * 0.4f));
+  const float left = column.left() + px(12), right = column.right() - px(12), values = left + names + px(14);
   std::vector<MessageFieldRow> rows;
   for (const Field& field : fields)
     height += rows.emplace_back(measure_field_row(field, remarks, right - values)).height;
-  rounded_rect(canvas(), top_left, {top_left.x + width, top_left.y + height}, px(6), ink.bg0, 0, 0);
+  const Rect table = column.row(height);
+  rounded_rect(canvas(), table, px(6), ink.bg0, 0, 0);
 
-  float top = top_left.y + px(6);
+  float top = table.min.y + px(6);
   for (const MessageFieldRow& row : rows) {
     const Rect rect{{left - px(8), top}, {right + px(8), top + row.height}};
     const bool offending = row.remark != nullptr && row.remark->offending;
@@ -66,13 +67,11 @@ float draw_message_fields(Context& context, const Scroll& scroll, ImVec2 top_lef
       paragraph(&canvas(), {values, below}, right - values, 12, 16, colour, traces::without_markup(remark));
     else
       text(canvas(), {right, middle}, Align::right, Font::regular, 12, colour, remark);
-    context.semantics.add(
-        concat("message field ", &row - rows.data()), SemanticRole::text, row.field->name,
-        remark.empty() ? row.field->value.text : concat(row.field->value.text, " (", remark, ")"),
-        scroll.clipped(rect));
+    column.describe(row.field->name,
+                    remark.empty() ? row.field->value.text : concat(row.field->value.text, " (", remark, ")"),
+                    rect);
     top = rect.max.y;
   }
-  return height;
 }
 
 }  // namespace paxoscope::ui

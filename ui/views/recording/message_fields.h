@@ -4,12 +4,12 @@
 #include <span>
 
 #include "engine/recording/tested_run.h"
-#include "ui/kit/scroll.h"
+#include "ui/kit/scroll_column.h"
 
 namespace paxoscope::ui {
 
-/// Draws a table from `top_left` on, inside `scroll`, and returns its height.
-float draw_message_fields(Context& context, const Scroll& scroll, ImVec2 top_left, float width,
-                          std::span<const Field> fields, std::span<const MessageRemark> remarks);
+/// Adds a table of the fields to `column`.
+void draw_message_fields(ScrollColumn& column, std::span<const Field> fields,
+                         std::span<const MessageRemark> remarks);
 
 }  // namespace paxoscope::ui

@@ -10,8 +10,7 @@
 #include "engine/run/run.h"
 #include "protocols.h"
 #include "ui/kit/checkbox.h"
-#include "ui/kit/scroll.h"
-#include "ui/kit/widgets.h"
+#include "ui/kit/scroll_column.h"
 #include "ui/views/common/debug_state.h"
 #include "ui/views/recording/filter_box.h"
 #include "view/describe_text.h"
@@ -19,57 +18,28 @@
 namespace paxoscope::ui {
 namespace {
 
-/// Draws the tool's rows from the top down.
-class BreakpointList {
- public:
-  BreakpointList(Context& context, Scroll& scroll)
-      : context_(context),
-        scroll_(scroll),
-        left_(scroll.area().min.x + px(16)),
-        right_(scroll.area().max.x - px(16)),
-        y_(scroll.top()) {}
+void draw_breakpoint_note(ScrollColumn& column, std::string_view words) {
+  column.text(words, {13, 20, ink.text2});
+}
 
-  void heading(std::string_view title) {
-    const Rect row{{left_, y_ + px(12)}, {right_, y_ + px(36)}};
-    text({left_, row.middle().y}, Font::semibold, 14, ink.text, title);
-    context_.semantics.add(concat("breakpoints ", title), SemanticRole::heading, title, "", row);
-    y_ = row.max.y;
-  }
+bool breakpoint_checkbox(ScrollColumn& column, const std::string& key, const std::string& label,
+                         const std::string& name, bool checked) {
+  const float indent = px(26), width = column.width() - indent;
+  const float lines = paragraph(nullptr, {}, width, 13, 18, 0, label);
+  const Rect row = column.row(std::max(px(phone() ? 44 : 28), lines + px(10)));
+  draw_check_square({row.min.x + px(8), row.middle().y}, checked, hovered(row) ? ink.text2 : ink.line2);
+  paragraph(&canvas(), {row.min.x + indent, row.middle().y - lines / 2}, width, 13, 18, ink.text, label);
+  return column.hot_area("breakpoint " + key, row, name, "", SemanticRole::toggle, checked);
+}
 
-  void note(std::string_view words) {
-    const float top = y_;
-    y_ += paragraph(&canvas(), {left_, top}, right_ - left_, 13, 20, ink.text2, words);
-    context_.semantics.add(words, SemanticRole::text, words, "", Rect{{left_, top}, {right_, y_}});
-  }
-
-  /// `stop` is written as parse_stop() reads it.
-  void breakpoint(const std::string& stop, const std::string& label) {
-    const auto parsed = parse_stop(stop);
-    const bool checked = parsed && context_.frame.debug->breaks_at(*parsed);
-    if (option(stop, label, concat("Pause when: ", label), checked))
-      ask(context_, cmd::ToggleBreakpoint{stop});
-  }
-
-  bool option(const std::string& key, const std::string& label, const std::string& name, bool checked) {
-    const float indent = px(26), width = right_ - left_ - indent;
-    const float lines = paragraph(nullptr, {}, width, 13, 18, 0, label);
-    const Rect row{{left_, y_}, {right_, y_ + std::max(px(phone() ? 44 : 28), lines + px(10))}};
-    y_ = row.max.y;
-    draw_check_square({left_ + px(8), row.middle().y}, checked, hovered(row) ? ink.text2 : ink.line2);
-    paragraph(&canvas(), {left_ + indent, row.middle().y - lines / 2}, width, 13, 18, ink.text, label);
-    const std::string id = "breakpoint " + key;
-    if (context_.semantics.focused(id) && !inside(row, scroll_.area()))
-      scroll_.reveal(context_, row.min.y, row.max.y);
-    return hot_area(context_, id, row, name, "", SemanticRole::toggle, checked ? 1 : 0);
-  }
-
-  [[nodiscard]] float height() const { return y_ + px(12) - scroll_.top(); }
-
- private:
-  Context& context_;
-  Scroll& scroll_;
-  float left_, right_, y_;
-};
+/// `stop` is written as parse_stop() reads it.
+void list_breakpoint(Context& context, ScrollColumn& column, const std::string& stop,
+                     const std::string& label) {
+  const auto parsed = parse_stop(stop);
+  const bool checked = parsed && context.frame.debug->breaks_at(*parsed);
+  if (breakpoint_checkbox(column, stop, label, concat("Pause when: ", label), checked))
+    ask(context, cmd::ToggleBreakpoint{stop});
+}
 
 /// Returns the height of the field, which stays above the list.
 float draw_breakpoint_field(Context& context, const Rect& area) {
@@ -82,36 +52,41 @@ float draw_breakpoint_field(Context& context, const Rect& area) {
   return field.max.y + px(4) - area.min.y;
 }
 
-void list_typed_breakpoints(BreakpointList& list, const Frame& frame) {
+void list_typed_breakpoints(Context& context, ScrollColumn& column) {
+  const Frame& frame = context.frame;
   const std::string server = server_name(frame.observation, 1);
-  list.note(concat("For example: server ", server, "; event 42; ",
-                   frame.run != nullptr ? concat("when ", server, " log > 2 and ", server, " role != leader")
-                                        : concat("watch ", server, " role"),
-                   "; watch ", server, " entry 2"));
+  draw_breakpoint_note(column, concat("For example: server ", server, "; event 42; ",
+                                      frame.run != nullptr ? concat("when ", server, " log > 2 and ", server,
+                                                                    " role != leader")
+                                                           : concat("watch ", server, " role"),
+                                      "; watch ", server, " entry 2"));
   for (const Stop& stop : *frame.debug->breakpoints)
     if (stop.server != 0 || stop.unit == StepUnit::number ||
         ((stop.unit == StepUnit::condition || !stop.guard.empty()) && frame.run != nullptr))
-      list.breakpoint(format_stop(stop), format_stop(stop, frame.observation.names));
+      list_breakpoint(context, column, format_stop(stop), format_stop(stop, frame.observation.names));
 }
 
-void list_line_breakpoints(BreakpointList& list, const Frame& frame) {
-  list.heading("Lines");
+void list_line_breakpoints(Context& context, ScrollColumn& column) {
+  const Frame& frame = context.frame;
+  column.heading("Lines");
   for (const Stop& stop : *frame.debug->breakpoints)
     if (stop.unit == StepUnit::line && stop.server == 0 && stop.guard.empty())
-      list.breakpoint("line " + stop.message,
+      list_breakpoint(context, column, "line " + stop.message,
                       capital(line_location(*frame.run, frame.debug->listing(*frame.run), stop.message)));
-  list.note("Click a line number in Algorithm to pause there.");
+  draw_breakpoint_note(column, "Click a line number in Algorithm to pause there.");
 }
 
-void list_event_breakpoints(BreakpointList& list, const Frame& frame) {
+void list_event_breakpoints(Context& context, ScrollColumn& column) {
+  const Frame& frame = context.frame;
   constexpr std::pair<const char*, const char*> kEvents[] = {{"leader", "A leader is elected"},
                                                              {"decided", "An entry is decided"},
                                                              {"settled", "A future is resolved or cancelled"},
                                                              {"violation", "An invariant is violated"},
                                                              {"delivery", "A message arrives"}};
-  list.heading("Events");
-  for (const auto& [stop, label] : kEvents) list.breakpoint(stop, frame.observation.words.say(label));
-  if (!frame.lesson.empty()) list.breakpoint("narration", "The next lesson step is reached");
+  column.heading("Events");
+  for (const auto& [stop, label] : kEvents)
+    list_breakpoint(context, column, stop, frame.observation.words.say(label));
+  if (!frame.lesson.empty()) list_breakpoint(context, column, "narration", "The next lesson step is reached");
 }
 
 std::vector<std::string> message_names(Context& context) {
@@ -129,28 +104,26 @@ std::vector<std::string> message_names(Context& context) {
 
 void draw_breakpoints(Context& context, const Rect& area) {
   const Frame& frame = context.frame;
-  auto& scroll = context.memory.of<Scroll>("breakpoints");
-  scroll.begin(context, {{area.min.x, area.min.y + draw_breakpoint_field(context, area)}, area.max});
-  const Within within(context, scroll.area());
-  BreakpointList list(context, scroll);
-  list_typed_breakpoints(list, frame);
-  list_event_breakpoints(list, frame);
-  if (frame.run != nullptr) list_line_breakpoints(list, frame);
-  list.heading("Messages");
+  const Rect list{{area.min.x, area.min.y + draw_breakpoint_field(context, area)}, area.max};
+  ScrollColumn column(context, "breakpoints", list, {.above_heading = 12});
+  list_typed_breakpoints(context, column);
+  list_event_breakpoints(context, column);
+  if (frame.run != nullptr) list_line_breakpoints(context, column);
+  column.heading("Messages");
   for (const std::string& name : message_names(context))
-    list.breakpoint(concat("message ", name), concat(name, " is sent"));
-  list.heading("Invariants");
+    list_breakpoint(context, column, concat("message ", name), concat(name, " is sent"));
+  column.heading("Invariants");
   for (const CheckView& check : frame.observation.checks)
-    list.breakpoint(
-        "invariant " + check.id,
+    list_breakpoint(
+        context, column, "invariant " + check.id,
         (frame.run != nullptr ? invariant_title(check.id, frame.observation.protocol) : check.name) +
             " is violated");
   if (frame.debug->can_trap && frame.run != nullptr) {
     constexpr char kTrap[] = "Trap into an attached debugger";
-    list.heading("Debugger");
-    if (list.option("trap", kTrap, kTrap, frame.debug->traps)) ask(context, cmd::ToggleTrap{});
+    column.heading("Debugger");
+    if (breakpoint_checkbox(column, "trap", kTrap, kTrap, frame.debug->traps))
+      ask(context, cmd::ToggleTrap{});
   }
-  scroll.end(list.height());
 }
 
 }  // namespace paxoscope::ui

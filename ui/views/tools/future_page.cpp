@@ -7,10 +7,8 @@
 
 #include "analysis/subjects/shadow_picture.h"
 #include "base/text.h"
-#include "ui/kit/bar_button.h"
 #include "ui/kit/names.h"
-#include "ui/kit/scroll.h"
-#include "ui/kit/widgets.h"
+#include "ui/kit/scroll_column.h"
 #include "ui/views/common/progress_watch.h"
 #include "ui/views/log_column/future_selection.h"
 #include "ui/views/log_column/shadow_entries.h"
@@ -92,106 +90,87 @@ bool offers_retry(const Frame& frame, const FutureLife& life) {
          });
 }
 
-/// Draws the scrolling part of the page from the top down.
-class FutureColumn {
- public:
-  FutureColumn(Context& context, const Scroll& scroll)
-      : context_(context),
-        scroll_(scroll),
-        left_(scroll.area().min.x + px(kPageMargin)),
-        right_(scroll.area().max.x - px(kPageMargin)),
-        y_(scroll.top()) {}
+void draw_future_picture(Context& context, ScrollColumn& column, const FutureLife& life) {
+  const SubjectPicture picture =
+      shadow_picture(context.frame.observation, {.life = &life, .explains = false});
+  const float size = column.width() >= px(640) ? 15 : 13;
+  const Rect row = column.row(subject_picture_height(column.width(), picture, size) + px(4));
+  draw_subject_picture(context, row, picture, size);
+}
 
-  void draw_picture(const FutureLife& life) {
-    const SubjectPicture picture =
-        shadow_picture(context_.frame.observation, {.life = &life, .explains = false});
-    const float size = right_ - left_ >= px(640) ? 15 : 13, top = y_ + px(4);
-    y_ = top + subject_picture_height(right_ - left_, picture, size) + px(4);
-    draw_subject_picture(context_, {{left_, top}, {right_, y_}}, picture, size);
-  }
+void draw_future_verdict(const Frame& frame, ScrollColumn& column, const FutureLife& life) {
+  const char* question = verdict_question(life);
+  std::string why = life.why + network_obstacle(frame, life);
+  if (life.certain && life.last_stage().kind == LifeStageKind::cancelled)
+    why +=
+        concat(" The client may therefore retry ", life.command, " without the risk of applying it twice.");
+  const float x = column.left() + px(12), width = column.width() - 2 * px(12);
+  const float earlier_top = px(34) + paragraph(nullptr, {}, width, 14, 20, 0, why) + px(4);
+  column.space(8);
+  const Rect card = column.row(earlier_top + paragraph(nullptr, {}, width, 12, 17, 0, life.earlier) + px(8));
+  column.space(4);
+  canvas().AddRectFilled(card.min, card.max, ink.bg2, px(8));
+  elided_text({x, card.min.y + px(20)}, Font::semibold, 14, ink.text, question, width);
+  paragraph(&canvas(), {x, card.min.y + px(34)}, width, 14, 20, ink.body, why);
+  paragraph(&canvas(), {x, card.min.y + earlier_top}, width, 12, 17, ink.text2, life.earlier);
+  column.describe(question, concat(why, life.earlier.empty() ? "" : " ", life.earlier), card);
+}
 
-  /// Draws a line for each stage of each attempt. A click goes back to it.
-  void draw_attempts(const std::vector<const FutureLife*>& chain) {
-    size_t number = 0;
-    for (const FutureLife* life : chain) {
-      for (const LifeAttempt& attempt : life->attempts) {
-        if (number > 0) draw_retry_heading(number, *life, attempt);
-        const std::vector<const LifeStage*> stages = lasting_stages(attempt);
-        for (size_t i = 0; i < stages.size(); ++i) draw_stage(*life, attempt, *stages[i], i + 1);
-        ++number;
-      }
+void draw_retry_heading(const Observation& seen, ScrollColumn& column, size_t number, const FutureLife& life,
+                        const LifeAttempt& attempt) {
+  column.space(4);
+  column.separator();
+  const float middle = column.row(px(38)).min.y + px(20);
+  const std::string name = concat("Retry ", number);
+  const float x = column.left() + text({column.left(), middle}, Font::semibold, 14, ink.text, name) + px(10);
+  column.describe(
+      name,
+      concat(life.id, " ", life.command, ", shadow entry ", shadow_entry_label(seen.names, attempt.entry)),
+      draw_attempt_chip(seen, {x, middle}, attempt.entry));
+}
+
+void draw_life_stage(Context& context, ScrollColumn& column, const FutureLife& life,
+                     const LifeAttempt& attempt, const LifeStage& stage, size_t number) {
+  const std::string title =
+      stage.kind == LifeStageKind::accepted ? concat("Accepted at index ", stage.index) : stage.title;
+  const Rect row = column.row(px(phone() ? 44 : 26));
+  const Rect target{{row.min.x - px(8), row.min.y}, {row.max.x + px(8), row.max.y}};
+  const float middle = row.middle().y;
+  if (hovered(target)) canvas().AddRectFilled(target.min, target.max, mix(ink.bg1, ink.accent, 0.05f), px(6));
+  const ImU32 colour = stage.kind == LifeStageKind::cancelled  ? ink.danger
+                       : stage.kind == LifeStageKind::resolved ? ink.ok
+                                                               : ink.text;
+  const float x = row.min.x + text({row.min.x, middle}, Font::semibold, 14, colour, title) + px(10);
+  const float time =
+      text(canvas(), {row.max.x, middle}, Align::right, Font::mono, 13, ink.text2, time_label(stage.time_us));
+  elided_text({x, middle}, Font::regular, 13, ink.text2, stage.detail, row.max.x - time - px(10) - x);
+
+  const std::string name = concat(shadow_entry_name(context.frame.observation.names, attempt.entry),
+                                  " stage ", number, ": ", title);
+  if (!column.hot_area("life " + name, target, name,
+                       concat(capital(stage.detail), ", at ", time_label(stage.time_us))))
+    return;
+  // The selection is pinned, because another future may be the latest to change at that earlier moment.
+  context.selection.chosen = proposal_item(life.attempt_id, 0);
+  ask(context, cmd::SeekEvent{stage.event});
+}
+
+/// Draws the scrolling part of the page, which ends with a line for each stage of each attempt.
+void draw_future_column(Context& context, const Rect& area, const std::vector<const FutureLife*>& chain) {
+  ScrollColumn column(context, "future page", area, {.top = 4, .bottom = 0});
+  draw_future_picture(context, column, *chain.back());
+  draw_future_verdict(context.frame, column, *chain.back());
+  size_t number = 0;
+  for (const FutureLife* life : chain) {
+    for (const LifeAttempt& attempt : life->attempts) {
+      if (number > 0) draw_retry_heading(context.frame.observation, column, number, *life, attempt);
+      const std::vector<const LifeStage*> stages = lasting_stages(attempt);
+      for (size_t i = 0; i < stages.size(); ++i)
+        draw_life_stage(context, column, *life, attempt, *stages[i], i + 1);
+      ++number;
     }
   }
-
-  void draw_verdict(const FutureLife& life) {
-    const char* question = verdict_question(life);
-    std::string why = life.why + network_obstacle(context_.frame, life);
-    if (life.certain && life.last_stage().kind == LifeStageKind::cancelled)
-      why +=
-          concat(" The client may therefore retry ", life.command, " without the risk of applying it twice.");
-    const float x = left_ + px(12), width = right_ - px(12) - x, top = y_ + px(8);
-    const float why_top = top + px(34);
-    const float earlier_top = why_top + paragraph(nullptr, {}, width, 14, 20, 0, why) + px(4);
-    const float earlier = life.earlier.empty() ? 0 : paragraph(nullptr, {}, width, 12, 17, 0, life.earlier);
-    const Rect card{{left_, top}, {right_, earlier_top + earlier + px(8)}};
-    canvas().AddRectFilled(card.min, card.max, ink.bg2, px(8));
-    elided_text({x, top + px(20)}, Font::semibold, 14, ink.text, question, width);
-    paragraph(&canvas(), {x, why_top}, width, 14, 20, ink.body, why);
-    if (earlier > 0) paragraph(&canvas(), {x, earlier_top}, width, 12, 17, ink.text2, life.earlier);
-    context_.semantics.add("life verdict", SemanticRole::text, question,
-                           concat(why, life.earlier.empty() ? "" : " ", life.earlier), scroll_.clipped(card));
-    y_ = card.max.y + px(4);
-  }
-
-  [[nodiscard]] float height() const { return y_ - scroll_.top(); }
-
- private:
-  void draw_retry_heading(size_t number, const FutureLife& life, const LifeAttempt& attempt) {
-    hairline(canvas(), {left_, y_ + px(4)}, {right_, y_ + px(4)}, ink.line);
-    const float middle = y_ + px(24);
-    const std::string name = concat("Retry ", number);
-    const float width = text({left_, middle}, Font::semibold, 14, ink.text, name);
-    const Rect chip =
-        draw_attempt_chip(context_.frame.observation, {left_ + width + px(10), middle}, attempt.entry);
-    context_.semantics.add(concat("life attempt ", number), SemanticRole::text, name,
-                           concat(life.id, " ", life.command, ", shadow entry ",
-                                  shadow_entry_label(context_.frame.observation.names, attempt.entry)),
-                           scroll_.clipped(chip));
-    y_ += px(42);
-  }
-
-  void draw_stage(const FutureLife& life, const LifeAttempt& attempt, const LifeStage& stage, size_t number) {
-    const std::string title =
-        stage.kind == LifeStageKind::accepted ? concat("Accepted at index ", stage.index) : stage.title;
-    const std::string detail = capital(stage.detail);
-    const Rect rect{{left_ - px(8), y_}, {right_ + px(8), y_ + px(phone() ? 44 : 26)}},
-        target = scroll_.clipped(rect);
-    const float middle = rect.middle().y;
-    if (hovered(target)) canvas().AddRectFilled(rect.min, rect.max, mix(ink.bg1, ink.accent, 0.05f), px(6));
-    const ImU32 colour = stage.kind == LifeStageKind::cancelled  ? ink.danger
-                         : stage.kind == LifeStageKind::resolved ? ink.ok
-                                                                 : ink.text;
-    const float x = left_ + text({left_, middle}, Font::semibold, 14, colour, title) + px(10);
-    const float time =
-        text(canvas(), {right_, middle}, Align::right, Font::mono, 13, ink.text2, time_label(stage.time_us));
-    elided_text({x, middle}, Font::regular, 13, ink.text2, stage.detail, right_ - time - px(10) - x);
-    y_ = rect.max.y;
-
-    const std::string name = concat(shadow_entry_name(context_.frame.observation.names, attempt.entry),
-                                    " stage ", number, ": ", title);
-    if (!hot_area(context_, "life " + name, target, name, concat(detail, ", at ", time_label(stage.time_us))))
-      return;
-    // The selection is pinned, because another future may be the latest to change at that earlier moment.
-    context_.selection.chosen = proposal_item(life.attempt_id, 0);
-    ask(context_, cmd::SeekEvent{stage.event});
-  }
-
-  Context& context_;
-  const Scroll& scroll_;
-  float left_;
-  float right_;
-  float y_;
-};
+}
 
 void draw_future_buttons(Context& context, const Rect& row, const FutureLife& life) {
   constexpr char kShowRule[] = "Show the rule";
@@ -244,18 +223,11 @@ void draw_future_title(Context& context, const Rect& row, const FutureLife& life
 
 void draw_future_page(Context& context, const Rect& area, const FutureLife& life) {
   const std::vector<const FutureLife*> chain = retry_chain(context.frame, life);
-  const FutureLife& newest = *chain.back();
   const Rect buttons{{area.min.x, area.max.y - px(48)}, area.max};
-  auto& scroll = context.memory.of<Scroll>("future page");
   Rect body{area.min, {area.max.x, buttons.min.y}};
   body.max.y -= draw_journey_link(context, body, life.attempt_id);
-  scroll.begin(context, body);
-  FutureColumn column(context, scroll);
-  column.draw_picture(newest);
-  column.draw_verdict(newest);
-  column.draw_attempts(chain);
-  scroll.end(column.height());
-  draw_future_buttons(context, buttons, newest);
+  draw_future_column(context, body, chain);
+  draw_future_buttons(context, buttons, *chain.back());
 }
 
 }  // namespace paxoscope::ui

@@ -9,13 +9,16 @@
 #include "engine/file/server_marks.h"
 #include "engine/run/proof_branch.h"
 #include "engine/run/run.h"
+#include "trace/text_pool.h"
 #include "ui/kit/names.h"
 #include "ui/kit/reveal.h"
-#include "ui/kit/scroll.h"
-#include "ui/kit/widgets.h"
+#include "ui/kit/scroll_column.h"
 
 namespace paxoscope::ui {
 namespace {
+
+// CSS pixels.
+constexpr float kMaxAnswersWidth = 640, kAnswerIndent = 24;
 
 /// A proof that is open as a branch. The tool keeps showing the answers that it belongs to.
 struct OpenProof {
@@ -36,8 +39,6 @@ struct AnswersMemory {
   std::string failed_claim;
   std::string failure;
   std::set<std::string> expanded;  ///< The subjects of the rows that show their details.
-  std::string focused;
-  Scroll scroll;
 };
 
 void update_answers(AnswersMemory& kept, const Frame& frame) {
@@ -79,220 +80,149 @@ void open_wanted_proof(Context& context, AnswersMemory& kept) {
   context.animating = true;
 }
 
-/// paragraph() reads these characters as markup, and a value is the user's text.
-std::string without_markup(std::string words) {
-  std::replace(words.begin(), words.end(), '`', '\'');
-  for (size_t at = 0; (at = words.find("**", at)) != std::string::npos;) words.insert(++at, " ");
-  return words;
+float answer_button_height() {
+  return px(phone() ? 44 : 26);
 }
 
-class AnswersColumn {
- public:
-  AnswersColumn(Context& context, AnswersMemory& kept, const Rect& area)
-      : context_(context),
-        kept_(kept),
-        area_(area),
-        left_(area.min.x + px(16)),
-        right_(std::min(area.max.x - px(16), left_ + px(640))) {}
+/// Returns the banner's height.
+float draw_proof_banner(Context& context, const Rect& area, const OpenProof& proof) {
+  const std::string words = traces::without_markup(
+      concat("This branch shows that ", named_claim(proof.claim, context.frame.observation.names), "."));
+  const float left = area.min.x + px(16), right = std::min(area.max.x - px(16), left + px(kMaxAnswersWidth));
+  const float width = px(72), room = right - left - width - px(12);
+  const float text_height = paragraph(nullptr, {0, 0}, room, 13, 18, 0, words);
+  const float height = std::max(text_height, answer_button_height()) + px(phone() ? 8 : 16);
+  const Rect banner{area.min, {area.max.x, area.min.y + height}};
+  canvas().AddRectFilled(banner.min, banner.max, mix(ink.bg1, ink.accent, 0.14f));
+  paragraph(&canvas(), {left, std::round(banner.middle().y - text_height / 2)}, room, 13, 18, ink.text,
+            words);
+  context.semantics.add("answers proof", SemanticRole::text, "Proof", words, banner);
+  const float top = std::round(banner.middle().y - answer_button_height() / 2);
+  if (button(context, "answers back", {{right - width, top}, {right, top + answer_button_height()}},
+             ButtonStyle::primary, "Back to the question", "Back", nullptr))
+    ask(context, cmd::GoToBranch{context.frame.run->branches()[proof.branch].parent});
+  return height;
+}
 
-  void draw() {
-    const float top = area_.min.y + (kept_.proof ? draw_banner() : 0);
-    const Rect column{{area_.min.x, top}, area_.max};
-    kept_.scroll.begin(context_, column);
-    y_ = kept_.scroll.top() + px(12);
-    {
-      const Within within(context_, column);
-      draw_sheet();
-    }
-    kept_.scroll.end(y_ + px(12) - kept_.scroll.top());
-  }
+void draw_answer_mark(ImVec2 centre, AnswerTone tone, bool on_disc) {
+  const ImU32 colour = tone == AnswerTone::yes ? ink.ok : tone == AnswerTone::no ? ink.danger : ink.accent;
+  if (on_disc) canvas().AddCircleFilled(centre, px(8), mix(ink.bg1, colour, 0.2f));
+  if (tone == AnswerTone::yes)
+    tick(canvas(), centre, colour);
+  else if (tone == AnswerTone::no)
+    cross(canvas(), centre, px(3), colour, 1.6f * scale());
+  else
+    text(canvas(), centre, Align::centre, Font::semibold, 12, colour, "?");
+}
 
- private:
-  static float button_height() { return px(phone() ? 44 : 26); }
+/// Returns to the moment of the answers. The open proof has no action of the user's, so the next replaces it.
+void request_proof(Context& context, AnswersMemory& kept, const std::string& claim) {
+  kept.wanted_claim = claim;
+  if (kept.proof)
+    ask(context, cmd::DeleteBranch{kept.proof->branch});
+  else
+    ask(context, cmd::SeekEvent{kept.moment->second});
+}
 
-  /// Returns the banner's height.
-  float draw_banner() {
-    const OpenProof& proof = *kept_.proof;
-    const std::string words = without_markup(
-        concat("This branch shows that ", named_claim(proof.claim, context_.frame.observation.names), "."));
-    const float width = px(72), room = right_ - left_ - width - px(12);
-    const float text_height = paragraph(nullptr, {0, 0}, room, 13, 18, 0, words);
-    const float height = std::max(text_height, button_height()) + px(phone() ? 8 : 16);
-    const Rect banner{area_.min, {area_.max.x, area_.min.y + height}};
-    canvas().AddRectFilled(banner.min, banner.max, mix(ink.bg1, ink.accent, 0.14f));
-    paragraph(&canvas(), {left_, std::round(banner.middle().y - text_height / 2)}, room, 13, 18, ink.text,
-              words);
-    context_.semantics.add("answers proof", SemanticRole::text, "Proof", words, banner);
-    const float top = std::round(banner.middle().y - button_height() / 2);
-    if (button(context_, "answers back", {{right_ - width, top}, {right_, top + button_height()}},
-               ButtonStyle::primary, "Back to the question", "Back", nullptr))
-      ask(context_, cmd::GoToBranch{context_.frame.run->branches()[proof.branch].parent});
-    return height;
-  }
-
-  void draw_sheet() {
-    const uint64_t event = kept_.moment->second;
-    const bool is_stale = context_.frame.playing && !kept_.proof;
-    const std::string moment = concat(event == 0 ? "For the initial state" : concat("For event ", event),
-                                      is_stale ? ". Pause to update." : "");
-    say("moment", "Moment of the answers", moment, left_, 12, ink.text2);
-    if (!kept_.answers)
-      return say("none", "No answers", concat("No answers: ", kept_.answers.error().text, "."), left_, 13,
-                 ink.body);
-    int number = 0;
-    const std::vector<AnswerSection>& sections = kept_.sheet.sections;
-    for (size_t i = 0; i < sections.size(); ++i) draw_question(sections[i], 1U << i);
-    // That the typed state is impossible is an answer too, so the warnings wait for the first one.
-    for (const std::string& warning : kept_.sheet.warnings)
-      if (kept_.revealed != 0) say(concat("warning ", ++number), "Warning", warning, left_, 13, ink.danger);
-    // The short answers come first, so that all of them are in view.
-    for (size_t i = 0; i < sections.size(); ++i) {
-      if ((kept_.revealed >> i & 1U) == 0 || sections[i].rows.empty()) continue;
-      heading(sections[i].rows_title);
-      for (const AnswerRow& row : sections[i].rows) draw_row(row);
-    }
-    heading("Assumptions");
-    for (const std::string& assumption : kept_.sheet.assumptions)
-      say(concat("assumption ", ++number), "Assumption", assumption, left_, 12, ink.text2);
-  }
-
-  void draw_question(const AnswerSection& section, uint32_t bit) {
-    const Rect row{{left_, y_ + px(4)}, {right_, y_ + px(4) + button_height()}};
-    bool revealed = (kept_.revealed & bit) != 0;
-    follow_focus("reveal " + section.question, row);
-    reveal_row(context_, row, section.question, revealed);
-    if (revealed && (kept_.revealed & bit) == 0) context_.semantics.say(section.answer);
-    kept_.revealed = revealed ? kept_.revealed | bit : kept_.revealed & ~bit;
-    y_ = row.max.y + px(4);
-    if (revealed) say(section.question, "Answer", section.answer, left_, 13, ink.text);
-  }
-
-  void heading(const std::string& title) {
-    y_ += px(6);
-    const Rect box{{left_, y_}, {right_, y_ + px(24)}};
-    text({left_, box.middle().y}, Font::semibold, 14, ink.text, title, box.width());
-    context_.semantics.add("answers heading " + title, SemanticRole::heading, title, "",
-                           kept_.scroll.clipped(box));
-    y_ = box.max.y;
-  }
-
-  void say(const std::string& key, std::string_view label, const std::string& words, float left, float size,
-           ImU32 colour) {
-    const float height =
-        paragraph(&canvas(), {left, y_}, right_ - left, size, 18, colour, without_markup(words));
-    context_.semantics.add("answers " + key, SemanticRole::text, label, words,
-                           kept_.scroll.clipped({{left, y_}, {right_, y_ + height}}));
-    y_ += height + px(4);
-  }
-
-  static void draw_mark(ImVec2 centre, AnswerTone tone, bool on_disc) {
-    const ImU32 colour = tone == AnswerTone::yes ? ink.ok : tone == AnswerTone::no ? ink.danger : ink.accent;
-    if (on_disc) canvas().AddCircleFilled(centre, px(8), mix(ink.bg1, colour, 0.2f));
-    if (tone == AnswerTone::yes)
-      tick(canvas(), centre, colour);
-    else if (tone == AnswerTone::no)
-      cross(canvas(), centre, px(3), colour, 1.6f * scale());
-    else
-      text(canvas(), centre, Align::centre, Font::semibold, 12, colour, "?");
-  }
-
-  void draw_row(const AnswerRow& row) {
-    hairline(canvas(), {left_, y_}, {right_, y_}, ink.line);
-    y_ += px(8);
-    const float indent = left_ + px(24), top = y_;
-    draw_mark({left_ + px(8), y_ + px(9)}, row.tone, true);
-    y_ += paragraph(&canvas(), {indent, y_}, right_ - indent, 13, 18, ink.text,
-                    concat("**", without_markup(row.subject), " ** ", row.verdict));
-    y_ += paragraph(&canvas(), {indent, y_}, right_ - indent, 12, 18, ink.body, without_markup(row.reason));
-    context_.semantics.add("answers row " + row.subject, SemanticRole::text, row.subject,
-                           concat(row.verdict, ". ", row.reason),
-                           kept_.scroll.clipped({{left_, top}, {right_, y_}}));
-    y_ += px(6);
-    draw_buttons(row, indent);
-    for (const ProofOffer& offer : row.proofs)
-      if (offer.claim == kept_.failed_claim)
-        say("failure", "No proof", kept_.failure, indent, 12, ink.danger);
-    if (kept_.expanded.contains(row.subject)) draw_details(row, indent);
-    y_ += px(2);
-  }
-
-  void draw_details(const AnswerRow& row, float indent) {
-    for (size_t i = 0; i < row.details.size(); ++i) {
-      const AnswerDetail& detail = row.details[i];
-      const bool is_heading = detail.tone == AnswerTone::maybe;
-      if (!is_heading) draw_mark({indent + px(5), y_ + px(9)}, detail.tone, false);
-      say(concat("detail ", row.subject, " ", i), concat("Reason for ", row.subject), detail.text,
-          indent + px(is_heading ? 0 : 18), 12, is_heading ? ink.text : ink.body);
-    }
-  }
-
-  void draw_buttons(const AnswerRow& row, float indent) {
-    float x = indent;
-    const auto place = [&](std::string_view word) {
-      const float width = std::ceil(text_width(Font::regular, 13, word)) + px(44);
-      if (x > indent && x + width > right_) {
-        x = indent;
-        y_ += button_height() + px(6);
-      }
-      x += width + px(8);
-      return Rect{{x - width - px(8), y_}, {x - px(8), y_ + button_height()}};
-    };
-    if (!row.details.empty()) {
-      const bool is_open = kept_.expanded.contains(row.subject);
-      const char* word = kept_.answers->holdings.rule == RecoveryRule::by_votes ? "Votes" : "Reasons";
-      if (press(concat(word, " for ", row.subject), place(word), word,
-                is_open ? icon::chevron_up : icon::chevron_down, is_open) &&
-          kept_.expanded.erase(row.subject) == 0)
-        kept_.expanded.insert(row.subject);
-    }
-    for (const ProofOffer& offer : row.proofs) {
-      const bool is_open = kept_.proof && kept_.proof->claim == offer.claim;
-      if (press("Show that " + named_claim(offer.claim, context_.frame.observation.names), place(offer.label),
-                offer.label, icon::play, is_open))
-        want(offer.claim);
-    }
-    if (x > indent) y_ += button_height() + px(6);
-  }
-
-  /// Scrolls to a control when it gets the keyboard.
-  void follow_focus(const std::string& key, const Rect& box) {
-    if (!context_.semantics.focused(key)) {
-      if (kept_.focused == key) kept_.focused.clear();
-    } else if (std::exchange(kept_.focused, key) != key) {
-      kept_.scroll.reveal(context_, box.min.y - px(8), box.max.y + px(8));
-    }
-  }
-
-  bool press(const std::string& name, const Rect& box, std::string_view word, const char* icon_text,
-             bool selected) {
+void draw_answer_buttons(Context& context, ScrollColumn& column, AnswersMemory& kept, const AnswerRow& row) {
+  Rect box{{}, {column.right(), 0}};  // The last button. The first one finds no room beside it.
+  const auto press = [&](const std::string& name, std::string_view word, const char* icon_text,
+                         bool selected) {
+    const float width = std::ceil(text_width(Font::regular, 13, word)) + px(44);
+    box.min.x = box.max.x + px(8);
+    if (box.min.x + width > column.right())
+      box.min = {column.left() + px(kAnswerIndent), column.row(answer_button_height() + px(6)).min.y};
+    box.max = {box.min.x + width, box.min.y + answer_button_height()};
     const std::string key = "answers " + name;
-    follow_focus(key, box);
-    const Rect seen = kept_.scroll.clipped(box);
+    column.follow_focus(key, box);
     const bool pressed =
-        seen.height() > px(8)
-            ? button(context_, key, box, ButtonStyle::outline, name, word, icon_text, true, selected)
-            : context_.semantics.add(key, SemanticRole::button, name, "", seen);
-    context_.animating |= pressed;
+        button(context, key, box, ButtonStyle::outline, name, word, icon_text, true, selected);
+    context.animating |= pressed;
     return pressed;
+  };
+  if (!row.details.empty()) {
+    const bool is_open = kept.expanded.contains(row.subject);
+    const char* word = kept.answers->holdings.rule == RecoveryRule::by_votes ? "Votes" : "Reasons";
+    if (press(concat(word, " for ", row.subject), word, is_open ? icon::chevron_up : icon::chevron_down,
+              is_open) &&
+        kept.expanded.erase(row.subject) == 0)
+      kept.expanded.insert(row.subject);
   }
+  for (const ProofOffer& offer : row.proofs)
+    if (press("Show that " + named_claim(offer.claim, context.frame.observation.names), offer.label,
+              icon::play, kept.proof && kept.proof->claim == offer.claim))
+      request_proof(context, kept, offer.claim);
+}
 
-  /// Returns to the moment of the answers. The open proof has no action of the user's, so the next replaces
-  /// it.
-  void want(const std::string& claim) {
-    kept_.wanted_claim = claim;
-    if (kept_.proof)
-      ask(context_, cmd::DeleteBranch{kept_.proof->branch});
-    else
-      ask(context_, cmd::SeekEvent{kept_.moment->second});
+void draw_answer_details(ScrollColumn& column, const AnswerRow& row) {
+  for (const AnswerDetail& detail : row.details) {
+    const bool is_heading = detail.tone == AnswerTone::maybe;
+    if (!is_heading)
+      draw_answer_mark({column.left() + px(kAnswerIndent + 5), column.y() + px(9)}, detail.tone, false);
+    column.text(detail.text,
+                {12, 18, is_heading ? ink.text : ink.body, 4, kAnswerIndent + (is_heading ? 0 : 18)},
+                "Reason for " + row.subject);
   }
+}
 
-  Context& context_;
-  AnswersMemory& kept_;
-  const Rect area_;
-  const float left_;
-  const float right_;
-  float y_ = 0;
-};
+void draw_answer_row(Context& context, ScrollColumn& column, AnswersMemory& kept, const AnswerRow& row) {
+  column.separator();
+  column.space(8);
+  const float top = column.y();
+  draw_answer_mark({column.left() + px(8), top + px(9)}, row.tone, true);
+  column.paragraph(concat("**", traces::without_markup(row.subject), " ** ", row.verdict),
+                   {.colour = ink.text, .indent = kAnswerIndent});
+  column.paragraph(traces::without_markup(row.reason), {.size = 12, .indent = kAnswerIndent});
+  column.describe(row.subject, concat(row.verdict, ". ", row.reason), column.rows_since(top));
+  column.space(6);
+  draw_answer_buttons(context, column, kept, row);
+  for (const ProofOffer& offer : row.proofs)
+    if (offer.claim == kept.failed_claim)
+      column.text(kept.failure, {12, 18, ink.danger, 4, kAnswerIndent}, "No proof");
+  if (kept.expanded.contains(row.subject)) draw_answer_details(column, row);
+  column.space(2);
+}
+
+void draw_answer_question(Context& context, ScrollColumn& column, AnswersMemory& kept,
+                          const AnswerSection& section, uint32_t bit) {
+  column.space(4);
+  const Rect row = column.row(answer_button_height());
+  column.space(4);
+  bool revealed = (kept.revealed & bit) != 0;
+  column.follow_focus("reveal " + section.question, row);
+  reveal_row(context, row, section.question, revealed);
+  if (revealed && (kept.revealed & bit) == 0) context.semantics.say(section.answer);
+  kept.revealed = revealed ? kept.revealed | bit : kept.revealed & ~bit;
+  if (revealed) column.text(section.answer, {.colour = ink.text, .gap = 4}, "Answer");
+}
+
+void draw_answer_sheet(Context& context, Rect area, AnswersMemory& kept) {
+  if (kept.proof) area.min.y += draw_proof_banner(context, area, *kept.proof);
+  ScrollColumn column(context, "answers", area,
+                      {.top = 12, .max_width = kMaxAnswersWidth, .above_heading = 6});
+  const ParagraphStyle note{12, 18, ink.text2, 4};
+  const uint64_t event = kept.moment->second;
+  const bool is_stale = context.frame.playing && !kept.proof;
+  column.text(concat(event == 0 ? "For the initial state" : concat("For event ", event),
+                     is_stale ? ". Pause to update." : ""),
+              note, "Moment of the answers");
+  if (!kept.answers)
+    return column.text(concat("No answers: ", kept.answers.error().text, "."), {.gap = 4}, "No answers");
+  const std::vector<AnswerSection>& sections = kept.sheet.sections;
+  for (size_t i = 0; i < sections.size(); ++i)
+    draw_answer_question(context, column, kept, sections[i], 1U << i);
+  // That the typed state is impossible is an answer too, so the warnings wait for the first one.
+  for (const std::string& warning : kept.sheet.warnings)
+    if (kept.revealed != 0) column.text(warning, {.colour = ink.danger, .gap = 4}, "Warning");
+  // The short answers come first, so that all of them are in view.
+  for (size_t i = 0; i < sections.size(); ++i) {
+    if ((kept.revealed >> i & 1U) == 0 || sections[i].rows.empty()) continue;
+    column.heading(sections[i].rows_title);
+    for (const AnswerRow& row : sections[i].rows) draw_answer_row(context, column, kept, row);
+  }
+  column.heading("Assumptions");
+  for (const std::string& assumption : kept.sheet.assumptions) column.text(assumption, note, "Assumption");
+}
 
 }  // namespace
 
@@ -307,7 +237,7 @@ void draw_exam_answers(Context& context, const Rect& area) {
   open_wanted_proof(context, kept);
   // A proof that was just asked for becomes a branch only after this frame.
   std::optional<OpenProof> requested = had_proof ? std::nullopt : std::exchange(kept.proof, std::nullopt);
-  AnswersColumn(context, kept, area).draw();
+  draw_answer_sheet(context, area, kept);
   if (requested) kept.proof = std::move(requested);
 }
 

@@ -3,8 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "ui/kit/bar_button.h"
-#include "ui/kit/scroll.h"
+#include "ui/kit/scroll_column.h"
 #include "ui/views/logs/proposals.h"
 #include "ui/views/tools/causes/cause_cache.h"
 #include "ui/views/tools/watch/watch_bar.h"
@@ -14,26 +13,19 @@
 namespace paxoscope::ui {
 namespace {
 
-/// Returns the bottom of the step's row.
-float draw_journey_step(Context& context, Scroll& scroll, float top, const JourneyStep& step, size_t number) {
-  const Rect& area = scroll.area();
+void draw_journey_step(Context& context, ScrollColumn& column, const JourneyStep& step, size_t number) {
   const std::string words = describe_journey_step(context.frame.causes->simulation(), step);
   const std::string when =
       concat("Event ", step.event, ", at ", time_label(context.frame.timeline.event_times_us[step.event]));
-  const float left = area.min.x + px(52), width = area.max.x - px(24) - left;
-  const float height = paragraph(nullptr, {}, width, 14, 20, 0, words);
-  const Rect row{{area.min.x + px(12), top}, {area.max.x - px(12), top + height + px(30)}};
-  rounded_rect(canvas(), row, px(6), hovered(scroll.clipped(row)) ? ink.bg3 : ink.bg2, ink.line, px(1));
-  text(canvas(), {area.min.x + px(32), row.middle().y}, Align::centre, Font::semibold, 14, ink.text2,
-       concat(number));
-  paragraph(&canvas(), {left, top + px(5)}, width, 14, 20, ink.text, words);
-  text({left, row.max.y - px(14)}, Font::regular, 12, ink.text2, when);
+  const float left = column.left() + px(40), width = column.right() - px(12) - left;
+  const Rect card = column.row(paragraph(nullptr, {}, width, 14, 20, 0, words) + px(30));
+  column.space(6);
   const std::string key = concat("Journey step ", number);
-  if (context.semantics.focused(key) && scroll.clipped(row).height() < row.height())
-    scroll.reveal(context, row.min.y, row.max.y);
-  if (hot_area(context, key, scroll.clipped(row), key, concat(words, ". ", when)))
-    ask(context, cmd::SeekEvent{step.event});
-  return row.max.y + px(6);
+  if (column.card(key, card, key, concat(words, ". ", when))) ask(context, cmd::SeekEvent{step.event});
+  text(canvas(), {card.min.x + px(20), card.middle().y}, Align::centre, Font::semibold, 14, ink.text2,
+       concat(number));
+  paragraph(&canvas(), {left, card.min.y + px(5)}, width, 14, 20, ink.text, words);
+  text({left, card.max.y - px(14)}, Font::regular, 12, ink.text2, when);
 }
 
 }  // namespace
@@ -80,11 +72,8 @@ void draw_journey(Context& context, const Rect& area) {
         context, body, "No entry here",
         concat("Server ", name,
                " has no entry at this index now. Click an entry in a log, or step forward."));
-  auto& scroll = context.memory.of<Scroll>("journey");
-  scroll.begin(context, body);
-  float y = scroll.top();
-  for (size_t i = 0; i < steps.size(); ++i) y = draw_journey_step(context, scroll, y, steps[i], i + 1);
-  scroll.end(y - scroll.top());
+  ScrollColumn column(context, "journey", body, {.left = 12, .right = 12, .bottom = 0});
+  for (size_t i = 0; i < steps.size(); ++i) draw_journey_step(context, column, steps[i], i + 1);
 }
 
 float draw_journey_link(Context& context, const Rect& area, uint64_t attempt_id) {
