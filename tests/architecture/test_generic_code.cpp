@@ -30,7 +30,7 @@ constexpr const char* kMayNameProtocols[] = {
     "core/lab/analysis/benchmarks/survival.cpp", "ui/screens/course/topic_cards.cpp",
     "ui/chrome/search/search_panel.cpp", "core/teaching/assignment/ready_made.cpp",
     "ui/views/timeline/clocks/clock_example.h", "ui/views/tools/setup/two_proposers_lab.h",
-    "public/atlas-views.js", "ui/screens/lab/demonstrations.cpp",
+    "public/atlas-views.js", "core/lab/analysis/story/demonstrations.cpp",
     // Traces of other systems' implementations of Raft.
     "core/simulator/trace/etcd_events.cpp", "core/simulator/trace/line_decoder.cpp",
     "core/lab/engine/recording/safety_checks.cpp",

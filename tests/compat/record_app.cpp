@@ -8,6 +8,7 @@
 #include <fstream>
 #include <string>
 
+#include "analysis/story/demonstrations.h"
 #include "analysis/story/prediction.h"
 #include "analysis/story/story_slides.h"
 #include "analysis/sweep/sweep_plan.h"
@@ -20,7 +21,6 @@
 #include "lesson/story_lesson.h"
 #include "tests/files.h"
 #include "tests/required.h"
-#include "ui/screens/lab/demonstrations.h"
 #include "work/work_directory.h"
 #include "work/work_file.h"
 
@@ -262,8 +262,8 @@ TEST_CASE("links that name a view") {
     links += encode_link(link) + "\n";
     contents += compat::row("view", view) + compat::contents_of_side(run);
   };
-  for (const ui::Demonstration& demonstration : ui::demonstrations()) {
-    const auto run = ui::start_demonstration(demonstration, {});
+  for (const Demonstration& demonstration : demonstrations()) {
+    const auto run = start_demonstration(demonstration, {});
     add(*run, run->scenario().edited_source, demonstration.subject);
   }
   const auto run =

@@ -1,11 +1,11 @@
 #include "ui/app/router.h"
 
+#include "analysis/story/demonstrations.h"
 #include "ui/app/authoring.h"
 #include "ui/app/navigator.h"
 #include "ui/app/run_opener.h"
 #include "ui/app/run_owner.h"
 #include "ui/app/screens.h"
-#include "ui/screens/lab/demonstrations.h"
 
 namespace paxoscope::ui {
 

@@ -1,12 +1,11 @@
 // The menus of the lab's top bar that lead elsewhere: Menu, and the scenario's menu.
 #pragma once
 
+#include "engine/run/experiment_file.h"
 #include "ui/chrome/top_bar_view.h"
 
 namespace paxoscope::ui {
 
-/// The scenario that the lab opens with.
-inline constexpr char kEmptyLab[] = "lab";
 /// The key in Memory of a bool: the user wants their actions replayed when they choose another protocol.
 inline constexpr char kReplaysActions[] = "replays actions";
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "analysis/story/demonstrations.h"
 #include "tests/ui/lab/lab_user.h"
-#include "ui/screens/lab/demonstrations.h"
 
 namespace paxoscope::ui::subjects_test {
 

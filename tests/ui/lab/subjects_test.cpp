@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
+#include "analysis/story/demonstrations.h"
 #include "base/text.h"
 #include "scenarios/builtin.h"
 #include "tests/ui/input.h"
 #include "tests/ui/lab/lab_user.h"
-#include "ui/screens/lab/demonstrations.h"
 
 namespace paxoscope::ui::subjects_test {
 

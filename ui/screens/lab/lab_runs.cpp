@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/story/demonstrations.h"
 #include "base/text.h"
 #include "engine/file/ignored_settings.h"
 #include "engine/file/setup_edit.h"
@@ -12,7 +13,6 @@
 #include "scenarios/builtin.h"
 #include "ui/kit/view.h"
 #include "ui/screens/common/simulated_source.h"
-#include "ui/screens/lab/demonstrations.h"
 #include "ui/views/tools/setup/ready_setups.h"
 
 namespace paxoscope::ui {

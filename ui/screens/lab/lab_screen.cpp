@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/story/demonstrations.h"
 #include "analysis/story/story_slides.h"
 #include "base/assert.h"
 #include "base/overloaded.h"
@@ -21,7 +22,6 @@
 #include "ui/chrome/verdict_bar.h"
 #include "ui/kit/open_menu.h"
 #include "ui/kit/widgets.h"
-#include "ui/screens/lab/demonstrations.h"
 #include "ui/screens/lab/lab_export.h"
 #include "ui/screens/lab/lab_keys.h"
 #include "ui/screens/lab/step_bar.h"

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/story/demonstrations.h"
 #include "analysis/story/suggestions.h"
 #include "ui/chrome/layout.h"
 #include "ui/chrome/phone.h"
@@ -14,7 +15,6 @@
 #include "ui/screens/common/run_player.h"
 #include "ui/screens/lab/beside.h"
 #include "ui/screens/lab/class_vote.h"
-#include "ui/screens/lab/demonstrations.h"
 #include "ui/screens/lab/reading_pace.h"
 #include "ui/screens/player/decision_strip.h"
 #include "ui/screens/player/story_column.h"
@@ -33,7 +33,7 @@ class SubjectWorkspace {
   }
   /// Returns the start and the things to try, for the run's protocol.
   [[nodiscard]] std::span<const Demonstration> demonstrations() const {
-    return ui::demonstrations(has_subjects() ? catalogue_->storyline : Storyline::led_log);
+    return paxoscope::demonstrations(has_subjects() ? catalogue_->storyline : Storyline::led_log);
   }
   /// Requires has_subjects().
   StoryView& view() { return *view_; }

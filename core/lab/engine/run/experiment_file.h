@@ -12,6 +12,8 @@ namespace paxoscope {
 inline constexpr char kOwnTopic[] = "My work";
 /// The topic of the lab's start and its demonstrations, which come with the program like built-in scenarios.
 inline constexpr char kDemonstrationTopic[] = "Demonstrations";
+/// The scenario that the lab opens with.
+inline constexpr char kEmptyLab[] = "lab";
 
 /// Returns the scenario's title. A built-in title follows the user's first actions, or is replaced by
 /// them if the scenario has no script: "C crashes, cut A–B".

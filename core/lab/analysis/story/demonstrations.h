@@ -8,7 +8,7 @@
 #include "engine/run/run.h"
 #include "replica/subjects.h"
 
-namespace paxoscope::ui {
+namespace paxoscope {
 
 /// The start's writes are complete by this time. They are no part of a demonstration's story.
 inline constexpr TimeUs kDemonstrationStartUs = 900'000;
@@ -54,4 +54,4 @@ bool is_ready_made_comparison(const Run& run);
 /// Creates the run at the moment at which it opens.
 std::unique_ptr<Run> start_demonstration(const Demonstration& demonstration, RunOptions options);
 
-}  // namespace paxoscope::ui
+}  // namespace paxoscope

@@ -1,4 +1,4 @@
-#include "ui/screens/lab/demonstrations.h"
+#include "analysis/story/demonstrations.h"
 
 #include <algorithm>
 
@@ -9,10 +9,9 @@
 #include "engine/file/writer.h"
 #include "engine/run/experiment_file.h"
 #include "protocols.h"
-#include "ui/chrome/lab_menu.h"
 #include "view/named_text.h"
 
-namespace paxoscope::ui {
+namespace paxoscope {
 namespace {
 
 using DemonstrationScript = Demonstration::Script;
@@ -292,4 +291,4 @@ std::unique_ptr<Run> start_demonstration(const Demonstration& demonstration, Run
   return run;
 }
 
-}  // namespace paxoscope::ui
+}  // namespace paxoscope
