@@ -25,7 +25,6 @@
 #include "ui/screens/lab/lab_export.h"
 #include "ui/screens/lab/lab_keys.h"
 #include "ui/screens/lab/step_bar.h"
-#include "ui/screens/lesson/look.h"
 #include "ui/views/common/server_following.h"
 #include "ui/views/log_column/log_area.h"
 #include "ui/views/logs/legend/lab_legend.h"
@@ -51,14 +50,6 @@ bool at_open_end(const RunPlayer& player) {
   const Run* run = player.simulator();
   if (run == nullptr || !run->scenario().steps.empty() || player.playback().playing()) return false;
   return player.playback().shown_us() >= run->end_us() || is_at_last_event(*run);
-}
-
-/// Returns what a screen reader says on reaching `step`, which is counted from 1.
-std::string step_announcement(const std::vector<LessonStep>& steps, size_t step) {
-  const LessonStep& reached = steps[step - 1];
-  const std::string words =
-      concat("Step ", step, " of ", steps.size(), ": ", reached.title, ". ", reached.text);
-  return spoken(reached.question == nullptr ? words : concat(words, " Predict: ", reached.question->words));
 }
 
 /// Returns the cluster size that comes with choosing `protocol`, or 0 if the size stays.
@@ -218,7 +209,8 @@ void LabScreen::start(std::unique_ptr<RunSource> source) {
   analysis_ = {};
   predictions_ = {};
   marked_.clear();
-  announced_event_ = announced_step_ = presses_ = 0;
+  announcer_ = {};
+  presses_ = 0;
   if (const auto& servers = player_.observation().servers; !servers.empty())
     selection_.server = servers.front().id;
 }
@@ -241,8 +233,7 @@ void LabScreen::on_hidden() {
 void LabScreen::add_notice(const std::string& message) {
   if (message.empty()) return;
   shell_.notice.add_notice(message);
-  announced_event_ =
-      player_.source()->event();  // Otherwise the event's title would replace the announcement.
+  announcer_.skip(player_.source()->event());
 }
 
 void LabScreen::add_brief_notice(const std::string& message) {
@@ -414,23 +405,9 @@ void LabScreen::announce_event() {
   if (player_.source() == nullptr ||
       ((player_.playback().playing() || (live_ && live_->following())) && event.heartbeat))
     return;
-  if (view()) {
-    // A step can change without the event, because the last one may share it.
-    const ToldStep& told = subjects_.view().told();
-    std::string words = concat(told.headline, " ", told.reason, told.remark.empty() ? "" : " ", told.remark);
-    const bool is_new = std::exchange(announced_step_text_, words) != words;
-    if (std::exchange(announced_event_, event.number) != event.number || (is_new && !shell_.notice.visible()))
-      shell_.semantics.say(words);
-    return;
-  }
-  if (std::exchange(announced_event_, event.number) == event.number) return;
-  std::string words = event.title;
-  const int index = present_step(player_.narration());
-  const size_t step = index < 0 ? 0 : static_cast<size_t>(index) + 1;
-  if (std::exchange(announced_step_, step) != step && step > 0) {
-    if (!words.empty()) words += words.ends_with('.') ? " " : ". ";
-    words += step_announcement(player_.narration(), step);
-  }
+  const std::string words =
+      view() ? announcer_.words_for_step(event.number, subjects_.view().told(), shell_.notice.visible())
+             : announcer_.words_for_event(event, player_.narration());
   if (!words.empty()) shell_.semantics.say(words);
 }
 
@@ -546,9 +523,8 @@ void LabScreen::apply(const Command& command) {
                  [&](const DebugCommand& one) {
                    if (player_.source() == nullptr) return;
                    debugger_.apply(one);
-                   // The event's title must not replace the announcement of the change.
                    if (std::holds_alternative<cmd::FindWatched>(one))
-                     announced_event_ = player_.source()->event();
+                     announcer_.skip(player_.source()->event());
                  },
                  [&](const cmd::Share& one) { share(one); },
                  [](const cmd::ToggleAttached&) {},  // Only a live session has anything to detach from.

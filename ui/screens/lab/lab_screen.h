@@ -7,6 +7,7 @@
 #include "ui/screens/common/run_player.h"
 #include "ui/screens/lab/annotations.h"
 #include "ui/screens/lab/beside.h"
+#include "ui/screens/lab/lab_announcer.h"
 #include "ui/screens/lab/lab_debugger.h"
 #include "ui/screens/lab/lab_runs.h"
 #include "ui/screens/lab/live_session.h"
@@ -155,9 +156,7 @@ class LabScreen final : public AppScreen {
   TimeUs followed_us_ = -1;  ///< The playhead's position when the timeline last followed it.
   uint32_t presses_ = 0;     ///< The presses of Next that wait for the story or for the run.
   bool announced_end_ = false;
-  uint64_t announced_event_ = 0;
-  std::string announced_step_text_;  ///< What a step-by-step view has last said.
-  size_t announced_step_ = 0;        ///< Counted from 1; 0 before the first step.
+  LabAnnouncer announcer_;
 };
 
 }  // namespace paxoscope::ui
