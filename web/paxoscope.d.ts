@@ -760,6 +760,8 @@ export interface Permalink {
   source: string | null;
   /** The lab's view that the link opens. Without one, it opens Everything. */
   view?: 'election' | 'leader-change' | 'logs' | 'futures' | 'reconfiguration';
+  /** Whether that view follows the story. Without it, the run's default applies. */
+  follow?: '0' | '1';
 }
 
 export declare function decodeLink(hash: string): Promise<Permalink | null>;

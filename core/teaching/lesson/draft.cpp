@@ -114,6 +114,12 @@ Question question_of(const DraftCard& card, TimeUs election_timeout_us) {
 /// Lets each question that the story has offered be judged at the step that shows its answer.
 void postpone_answers(const Run& run, std::vector<ToldMoment>& told) {
   std::unique_ptr<Run> copy;
+  // A step can give only one verdict.
+  const auto has_verdict = [&](auto step) {
+    for (auto other = told.begin(); other != step; ++other)
+      if (!other->words.question.words.empty() && step - other == std::max<ptrdiff_t>(1, other->words.question.judged)) return true;
+    return false;
+  };
   for (auto asked = told.begin(); asked + 1 < told.end(); ++asked) {
     Question& question = asked->words.question;
     if (question.words.empty()) continue;
@@ -125,9 +131,11 @@ void postpone_answers(const Run& run, std::vector<ToldMoment>& told) {
     copy->seek(asked->event);
     const std::optional<Prediction> prediction = predict_afresh(*copy, {});
     if (!prediction || without_marks(question.words) != prediction->question) continue;
-    const auto answered = std::find_if(asked + 1, told.end() - 1, [&](const ToldMoment& moment) {
+    auto answered = std::find_if(asked + 1, told.end() - 1, [&](const ToldMoment& moment) {
       return moment.event >= prediction->answering_event.value_or(UINT64_MAX);
     });
+    while (answered + 1 < told.end() && answered - asked > 1 && has_verdict(answered)) ++answered;
+    while (answered - asked > 1 && has_verdict(answered)) --answered;
     question.judged = static_cast<uint32_t>(answered - asked);
   }
 }

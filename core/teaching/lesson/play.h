@@ -36,6 +36,8 @@ class LessonPlay {
   /// Another one at a hook, in a task and without the rule. A screen may move it about, as the lab does.
   Run& run() { return side_ ? *side_ : *lesson_; }
   const Run& run() const { return side_ ? *side_ : *lesson_; }
+  /// Returns the run of the lesson's steps, also at a place that shows another one.
+  const Run& script_run() const { return *lesson_; }
   /// The event of run() at which this place stands, also a task: whoever plays there on the screen ends here.
   /// What is asked of this class does not depend on where a screen has moved the run to.
   uint64_t moment() const { return std::min(moment_, run().timeline().last_event); }

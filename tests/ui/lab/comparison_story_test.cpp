@@ -203,6 +203,20 @@ TEST_CASE("story lesson: one click makes a step of each, and another one adds a 
   CHECK(lab.headline() == "Server A crashes.");
 }
 
+TEST_CASE("story lesson: each vote is judged at a step of its own, and none before its answer shows") {
+  Lab lab(1440, 900);
+  for (const char* label : {"Crash the leader", "Make a lesson of this story", "Step 3", "Step 4",
+                            "Ask the class", "Step 5", "Ask the class", "Try it"})
+    lab.press(label);
+  const std::vector<LessonStep> steps = lab.app.run()->lesson();
+  const auto judging = [&](size_t asked) {
+    REQUIRE(steps[asked].question != nullptr);
+    return asked + steps[asked].question->judged;
+  };
+  CHECK(steps[judging(3)].title.find("decides") != std::string::npos);
+  CHECK(judging(4) != judging(3));
+}
+
 /// Returns the accessible text of the logs, of the table's rows, and of what the step has changed in them.
 std::string picture_of(Lab& lab) {
   std::string picture;

@@ -52,6 +52,7 @@ Result<Animation> animate_lesson(const Scenario& scenario, const RunOptions& opt
   const LessonPlay* play = created->get();
   const auto screen = std::make_shared<LessonScreen>();
   screen->start(std::move(*created));
+  screen->drop_story();
 
   Animation animation;
   const auto first = static_cast<size_t>(steps.first);

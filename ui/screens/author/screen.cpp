@@ -16,7 +16,6 @@
 #include "ui/screens/player/scene_painter.h"
 #include "ui/views/cluster/links.h"
 #include "ui/views/logs/certificates/certificate_view.h"
-#include "ui/views/cluster/links.h"
 
 namespace paxoscope::ui {
 namespace {

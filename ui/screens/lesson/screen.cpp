@@ -26,7 +26,7 @@ LessonScreen::~LessonScreen() = default;
 
 void LessonScreen::start(std::unique_ptr<LessonPlay> play) {
   play_ = std::move(play);
-  story_ = LessonStory::of(play_->run());
+  story_ = LessonStory::of(play_->script_run());
   if (in_lab_) lecture_ = false;  // Only the lesson that was left for the lab returns as a lecture.
   in_lab_ = black_ = false;
   question_ = {};
@@ -165,6 +165,7 @@ void LessonScreen::choose(size_t option) {
   play_->answer(option);
   // After the last step, there is no other to show the verdict.
   if (play_->place() == LessonPlace::last_question || play_->step() + 1 == play_->steps()) return arrive();
+  if (story_) story_->view().finish_motion();
   go_on();
 }
 

@@ -23,6 +23,8 @@ class LessonScreen {
 
   /// Shows this lesson from where it stands.
   void start(std::unique_ptr<LessonPlay> play);
+  /// Draws a lesson from a story as any other, because only those pictures can show the time between steps.
+  void drop_story() { story_.reset(); }
   /// Says whether the lesson is the last of a revision route, which continues with practice questions.
   void set_ends_route(bool ends) { ends_route_ = ends; }
   void stop() { play_.reset(); }

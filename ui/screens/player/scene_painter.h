@@ -1,4 +1,4 @@
-// Draws the sides of a story's moment, for the lab, a lesson and a handout alike.
+// Draws the sides of a story's moment, for the lab's comparisons, a lesson and a handout alike.
 #pragma once
 
 #include <functional>

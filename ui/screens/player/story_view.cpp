@@ -54,7 +54,8 @@ void StoryView::arrive(const StoryPlayer::Events& from) {
 
 void StoryView::arrive_at_action() {
   const StoryPlayer::Events now = player_.events();
-  if (sides_[0].seen.event.number + 1 == now[0]) before_actions_[now[0] - 1] = told_;
+  if (const EventView& read = sides_[0].seen.event; read.number + 1 == now[0])
+    before_actions_[{read.number, read.title}] = told_;
   arrival_ = Arrival{{now[0] - 1, std::max<uint64_t>(now[1], 1) - 1}, now};
 }
 
@@ -165,14 +166,19 @@ void StoryView::describe_run(const Setting& setting, size_t max_rows) {
 ToldStep StoryView::tell_event(const Setting& setting) const {
   const ObservedRun& run = player_.story().run();
   const Observation& seen = sides_[0].seen;
-  const auto read = before_actions_.find(run.event());
-  if (read != before_actions_.end() && precedes_action(run))
+  const bool precedes_own_action =
+      run_ != nullptr && std::ranges::any_of(run_->journal(), [&](const JournalEntry& entry) {
+        return entry.after_event == run.event();
+      });
+  const auto read = before_actions_.find({run.event(), seen.event.title});
+  if (read != before_actions_.end() && precedes_own_action)
     return {read->second.headline, read->second.reason};
   // An event's sentence is not worth reading where the user has only stopped to act, and nor is a heartbeat's
-  // while the run plays.
-  const bool is_idle = seen.event.title.empty() || precedes_action(run) ||
-                       (!player_.story().catalogue().has_leader() && setting.is_start) ||
-                       (seen.event.heartbeat && (setting.is_playing || setting.is_opening));
+  // while the run plays or before the script acts.
+  const bool is_idle =
+      seen.event.title.empty() || precedes_own_action ||
+      (!player_.story().catalogue().has_leader() && setting.is_start) ||
+      (seen.event.heartbeat && (setting.is_playing || setting.is_opening || precedes_action(run)));
   if (is_idle) return {state_headline(seen)};
   return {seen.event.title, seen.event.reasons.empty() ? seen.event.subtitle : seen.event.reasons};
 }

@@ -90,7 +90,7 @@ class StoryView {
   };
 
   [[nodiscard]] std::pair<uint64_t, TimeUs> outcome_inputs() const {
-    return {player_.revision(), run_->end_us()};
+    return {player_.stories_revision(), run_->end_us()};
   }
   [[nodiscard]] bool knows_outcome() const {
     return outcome_ && outcome_->is_complete() && measured_ == outcome_inputs();
@@ -112,8 +112,9 @@ class StoryView {
   std::optional<Moment> described_;
   std::optional<StoryPlayer::Events> followed_;
   std::optional<Arrival> arrival_;
-  /// What the user had been reading when they acted, by event. The story no longer has a step there.
-  std::map<uint64_t, ToldStep> before_actions_;
+  /// What the user had been reading when they acted, by the event's number and title, since branches share
+  /// numbers. The story no longer has a step there.
+  std::map<std::pair<uint64_t, std::string>, ToldStep> before_actions_;
   std::array<Side, 2> sides_;
   Subject subject_ = Subject::logs;
   ToldStep told_;

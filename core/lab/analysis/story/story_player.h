@@ -74,6 +74,8 @@ class StoryPlayer {
   [[nodiscard]] bool is_complete() const;
   /// Changes whenever the stops do.
   [[nodiscard]] uint64_t revision() const { return revision_; }
+  /// Changes whenever a story does.
+  [[nodiscard]] uint64_t stories_revision() const { return stories_revision_; }
   [[nodiscard]] Events events() const;
 
   /// The last stop is rest once the stories are complete.
