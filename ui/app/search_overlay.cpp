@@ -15,6 +15,7 @@
 #include "ui/chrome/lab_menu.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/chrome/search/search_panel.h"
+#include "ui/chrome/search/tool_target.h"
 #include "ui/kit/widgets.h"
 
 namespace paxoscope::ui {
@@ -67,6 +68,8 @@ void SearchOverlay::follow_choice() {
     shell_.commands.emplace_back(cmd::LoadScenario{target->scenario, target->step});
   } else {
     follow_route(target->screen);
+    if (const std::optional<PanelId> tool = targeted_tool(*target))
+      shell_.commands.emplace_back(cmd::ShowPanel{*tool});
   }
 }
 

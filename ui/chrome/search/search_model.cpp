@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "reference/data_files.h"
+#include "ui/chrome/search/tool_target.h"
 #include "ui/views/tools/panels.h"
 
 namespace paxoscope::ui {
@@ -19,6 +20,7 @@ std::vector<reference::SearchDocument> tool_documents() {
         concat(panel.name, " tool"), reference::TargetScreen::lab,
         concat("The lab has ", panel.name, panel.place == PanelPlace::tab ? " as a tab" : " under More",
                panel.applies == nullptr ? "." : ", where it applies.")));
+    documents.back().target = tool_target(panel.id);
   }
   documents.push_back(reference::feature_document(
       "Vector clocks in the lab", reference::TargetScreen::clock_example,
