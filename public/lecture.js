@@ -23,22 +23,35 @@ export function createLecture(app, simulation, wake) {
   let lecturing = false;
   let lostFullScreen = false;  // The browser has left it, and the lecture has continued.
   let escapeAtMs = -Infinity;  // When the page last received Esc.
-  let step = 0;  // that the code opens; 0: none is shown
+  let shownPlace = null;  // The place that the code opens; null if none is shown.
+
+  /** Returns a value that changes with the lesson's step, or with the moment in the lab. */
+  const place = () => (app.teaching() ? `step ${app.lessonStep()}` : `event ${simulation.position()?.event}`);
 
   function hide() {
     card.hidden = true;
-    step = 0;
+    shownPlace = null;
+  }
+
+  /** Resolves to the hash that opens what is shown. Throws an Error with the reason if there is none. */
+  async function presentHash() {
+    if (!app.teaching()) {
+      if (!simulation.position()) throw new Error('A recording has no link, so there is no QR code for it.');
+      return simulation.permalink();
+    }
+    const lesson = lessonLink(simulation, app);
+    if (!lesson) throw new Error('A draft has no link yet. Choose Share in the editor, and present the lesson from that link.');
+    const link = lesson.source === null ? {scenario: lesson.scenario, protocol: lesson.protocol, edition: lesson.edition} : lesson;
+    return encodeLink({...link, step: app.lessonStep()});
   }
 
   async function show() {
     if (kIsLoopback)
       return say('Phones cannot reach a loopback URL. Run web/run.sh --host ADDRESS with this machine\'s network address.', 10_000);
-    const lesson = lessonLink(simulation, app);
-    if (!lesson) return say('A draft has no link yet. Choose Share in the editor, and present the lesson from that link.', 10_000);
-    const link = lesson.source === null ? {scenario: lesson.scenario, protocol: lesson.protocol, edition: lesson.edition} : lesson;
-    const opened = app.lessonStep();
-    const address = location.href.replace(/#.*/s, '') + await encodeLink({...link, step: opened});
-    if (address.length > kMaxCodeBytes) return say('This lesson is too long for a QR code. Send students its link instead.', 10_000);
+    const opened = place();
+    const address = location.href.replace(/#.*/s, '') + await presentHash();
+    if (address.length > kMaxCodeBytes)
+      return say(`This ${app.teaching() ? 'lesson' : 'experiment'} is too long for a QR code. Send students its link instead.`, 10_000);
     const {default: qrcode} = await import('./qrcode.js');
     const code = qrcode(0, 'M');
     code.addData(address);
@@ -49,7 +62,7 @@ export function createLecture(app, simulation, wake) {
     picture.querySelector('path').setAttribute('d', pathOf(code));
     card.querySelector('figcaption').textContent = address;
     card.hidden = false;
-    step = opened;
+    shownPlace = opened;
   }
 
   card.addEventListener('click', hide);
@@ -80,9 +93,9 @@ export function createLecture(app, simulation, wake) {
 
   return {
     /** Shows the code, or hides it. */
-    toggleCode: () => (step === 0 ? show().catch((error) => say(error.message, 5000)) : hide()),
+    toggleCode: () => (shownPlace === null ? show().catch((error) => say(error.message, 10_000)) : hide()),
     afterFrame() {
-      if (step !== 0 && step !== app.lessonStep()) hide();
+      if (shownPlace !== null && shownPlace !== place()) hide();
       if (lecturing === app.lecturing()) return;
       lecturing = !lecturing;
       if (lecturing) fillScreen();

@@ -202,7 +202,8 @@ TEST_CASE("keys step, go to the ends, select servers and follow the lesson") {
   for (const LessonStep& step : lesson)
     arrived |= step.state == LessonState::current && step.event == person.run().event();
   CHECK(arrived);
-  person.type('c');
+  ImGui::GetIO().AddKeyEvent(ImGuiMod_Shift, true);
+  person.type('C');
   person.settle();
   CHECK(person.find("Server C") != nullptr);
 }

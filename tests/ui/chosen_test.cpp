@@ -1,4 +1,5 @@
 // What is chosen is shown on demand, before any server knows it, with the quorum that chose it.
+#include "tests/ui/shifted_keys.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui {
@@ -51,7 +52,7 @@ TEST_CASE("the quorum that chose an entry is ringed on the stage while the entry
   shown.press(cell);
   const int ringed = shown.drawn(ink.accent);
   CHECK(ringed > before + 100);
-  type(shown, 'b');
+  type_shifted(shown, 'B');
   type(shown, 'y');
   CHECK(shown.find("B's point of view") != nullptr);
   CHECK(shown.drawn(ink.accent) < ringed);

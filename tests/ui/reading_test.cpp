@@ -1,5 +1,6 @@
 // Reading a run: the chain of causes, a marked moment compared with others, and what one server can know.
 #include "tests/ui/input.h"
+#include "tests/ui/shifted_keys.h"
 #include "tests/ui/shown.h"
 #include "view/knowledge.h"
 
@@ -49,7 +50,7 @@ TEST_CASE("a marked moment is compared with the present one until Escape") {
   Shown shown("quorum-loss", 0, 1440);
   CHECK(shown.find("Differences") == nullptr);
   shown.to(400'000);
-  shown.type('v');
+  type_shifted(shown, 'V');
   REQUIRE(shown.find("Differences") != nullptr);
   CHECK(shown.find("No differences") != nullptr);
   const uint64_t marked = shown.app.run()->event();
@@ -61,7 +62,7 @@ TEST_CASE("a marked moment is compared with the present one until Escape") {
   CHECK(shown.find("No differences") == nullptr);
   shown.press("Stop comparing");
   CHECK(shown.find("Differences") == nullptr);
-  shown.type('v');
+  type_shifted(shown, 'V');
   CHECK(shown.find("Differences") != nullptr);
   press_key(shown, ImGuiKey_Escape);
   CHECK(shown.find("Differences") == nullptr);

@@ -1,5 +1,6 @@
 // Running to what is asked for, pausing there while playing, and branches.
 #include "tests/ui/input.h"
+#include "tests/ui/shifted_keys.h"
 #include "tests/ui/shown.h"
 
 namespace paxoscope::ui {
@@ -150,7 +151,7 @@ TEST_CASE("keys of one letter can be switched off; Space still plays") {
   type('?');
   shown.press("Single-key shortcuts");
   shown.press("Close help");
-  type('r');
+  type_shifted(shown, 'R');
   type('?');
   CHECK(shown.find("Close help") == nullptr);
   CHECK(shown.find("A future is resolved or cancelled") == nullptr);
@@ -159,7 +160,7 @@ TEST_CASE("keys of one letter can be switched off; Space still plays") {
   type(' ');
   shown.choose("Help and shortcuts");
   shown.press("Single-key shortcuts");
-  type('r');
+  type_shifted(shown, 'R');
   CHECK(shown.find("A future is resolved or cancelled") != nullptr);
 }
 

@@ -6,6 +6,7 @@
 #include "base/overloaded.h"
 #include "exam/question_text.h"
 #include "solve/question_link.h"
+#include "ui/chrome/blank_screen.h"
 #include "ui/kit/field_window.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/sweep/sweep_slide.h"
@@ -54,10 +55,12 @@ bool App::frame(double now_s) {
   shell_.bar.lesson_left = lesson_screen().started() || exam_screen().started();
   begin_pointer_frame();
   semantics().begin_frame();
-  bool animating = shell_.searching ? search_overlay_.draw() : navigator_.screen().draw();
+  bool animating = false;
+  PageScreen& home = screens_.page(ScreenId::home);
+  const Frame frame = home.page_frame();
+  if (Context front = navigator_.screen().context_for(frame, animating); !draw_blank_screen(front, shell_.view))
+    animating = shell_.searching ? search_overlay_.draw() : navigator_.screen().draw();
   if (platform().draw_controls) {
-    PageScreen& home = screens_.page(ScreenId::home);
-    const Frame frame = home.page_frame();
     Context context = home.context_for(frame, animating);
     platform().draw_controls(context);
   }

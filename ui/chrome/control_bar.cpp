@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "engine/run/run.h"
+#include "ui/chrome/action_keys.h"
 #include "ui/chrome/members_menu.h"
 #include "ui/kit/bar_button.h"
 #include "ui/views/cluster/lab_picking.h"
@@ -29,7 +30,8 @@ struct Control {
   BarButton look;
   /// Receives the button's rectangle, at which a menu opens.
   std::function<void(const Rect&)> press;
-  float min_width = 0;  ///< In CSS pixels. It keeps the row still while the button's word changes.
+  float min_width = 0;    ///< In CSS pixels. It keeps the row still while the button's word changes.
+  std::string hint = {};  ///< The tooltip, which names the button's keys.
 
   [[nodiscard]] float width() const { return std::max(bar_button_width(look), px(min_width)); }
 };
@@ -75,6 +77,11 @@ Controls playback_controls(Context& context, RunMenu& menu, RowDensity density) 
   return controls;
 }
 
+Control with_hint(Control control, std::string hint) {
+  control.hint = std::move(hint);
+  return control;
+}
+
 Control armed_control(Context& context, const char* key, const char* word, const char* shape,
                       PickableAction action) {
   return {key,
@@ -83,7 +90,9 @@ Control armed_control(Context& context, const char* key, const char* word, const
            .style = ButtonStyle::filled,
            .selected = context.selection.picker.action() == action,
            .toggles = true},
-          [&context, action](const Rect&) { toggle_pick(context, action); }};
+          [&context, action](const Rect&) { toggle_pick(context, action); },
+          0,
+          action_key_hint(action)};
 }
 
 Control menu_control(Context& context, const char* key, const char* word, const Item& item,
@@ -103,7 +112,8 @@ void add_menu_controls(Context& context, Controls& controls, RowDensity density)
   const PickableAction armed = context.selection.picker.action();
   if (armed == PickableAction::none) {
     if (context.frame.task != nullptr) return;
-    controls.push_back(menu_control(context, "add fault", "More faults", kWholeCluster));
+    controls.push_back(
+        with_hint(menu_control(context, "add fault", "More faults", kWholeCluster), "Key: Shift X"));
     const bool reconfigures = !manages_only_clients(context.frame.observation);
     if (reconfigures && (phone() || density >= RowDensity::narrow))
       return controls.push_back(menu_control(context, "manage", "Manage", kManageMenu));
@@ -120,11 +130,14 @@ void add_menu_controls(Context& context, Controls& controls, RowDensity density)
                          .label = "Apply the partition",
                          .style = ButtonStyle::primary,
                          .enabled = context.selection.picker.can_apply(context.frame.observation)},
-                        [&context](const Rect&) {
-                          perform(context, context.selection.picker.apply(context.frame.observation));
-                        }});
-  controls.push_back(
-      {"cancel action", {.word = "Cancel"}, [&context](const Rect&) { cancel_pick(context); }});
+                        [&context](const Rect&) { apply_pick(context); },
+                        0,
+                        "Key: Enter"});
+  controls.push_back({"cancel action",
+                      {.word = "Cancel"},
+                      [&context](const Rect&) { cancel_pick(context); },
+                      0,
+                      "Key: Esc"});
 }
 
 Controls action_controls(Context& context, RowDensity density) {
@@ -144,11 +157,13 @@ Controls action_controls(Context& context, RowDensity density) {
         armed_control(context, "partition", "Partition", icon::scissors, PickableAction::partition));
   // The menu of faults, which an assignment lacks, heals too, and Pending fires timeouts.
   if (density != RowDensity::essentials || context.frame.task != nullptr) {
-    offer(ActionKind::heal_all,
-          command_control(
-              context, "heal",
-              {.word = "Heal", .icon = icon::link, .style = ButtonStyle::filled, .enabled = can_heal},
-              cmd::Perform{{.kind = ActionKind::heal_all}}));
+    offer(
+        ActionKind::heal_all,
+        with_hint(command_control(
+                      context, "heal",
+                      {.word = "Heal", .icon = icon::link, .style = ButtonStyle::filled, .enabled = can_heal},
+                      cmd::Perform{{.kind = ActionKind::heal_all}}),
+                  action_key_hint(PickableAction::none)));
     offer(ActionKind::fire,
           armed_control(context, "time out", "Time out", icon::clock, PickableAction::time_out));
   }
@@ -175,6 +190,7 @@ float row_width(const Controls& controls, float gap) {
 }
 
 void draw_control(Context& context, const Control& control, const Rect& rect) {
+  if (!control.hint.empty() && !phone() && hovered(rect)) tooltip(control.hint);
   if (bar_button(context, control.key, rect, control.look)) control.press(rect);
 }
 
@@ -258,6 +274,7 @@ bool draw_subject_controls(Context& context, const Rect& area, RunMenu& menu, bo
                       {.word = playing ? "Pause" : "Play", .enabled = can_play_on(context.frame)},
                       play_or_pause(playing))};
   steps.back().min_width = 68;
+  steps.back().hint = "Key: G";
   bool toggles_actions = false;
   if (phone()) {
     if (!context.frame.read_only)

@@ -8,6 +8,7 @@
 #include "scenarios/builtin.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
+#include "tests/ui/shifted_keys.h"
 #include "ui/kit/layout_recorder.h"
 
 namespace paxoscope::ui::workspace_test {
@@ -68,7 +69,7 @@ TEST_CASE("workspace: the lab plays a run without a simulator, and leaves out th
 
   shown.press("Step forward");
   CHECK(shown.value("Event") == "1 / 39");
-  shown.type('v');
+  type_shifted(shown, 'V');
   press_key(shown, ImGuiKey_End);
   CHECK(shown.value("Event") == "39 / 39");
   CHECK(shown.find("Differences") != nullptr);

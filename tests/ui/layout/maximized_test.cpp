@@ -8,6 +8,7 @@
 #include "tests/files.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
+#include "tests/ui/shifted_keys.h"
 #include "ui/app/open_files.h"
 #include "ui/views/tools/panels.h"
 
@@ -77,7 +78,7 @@ TEST_CASE("layout: every panel, maximized") {
   for (const auto& [width, height] : {std::pair(1440, 900), {1280, 720}, {390, 844}}) {
     Lab lab(width, height);
     lab.load("steady-replication", 500'000);
-    lab.type('v');  // A marked moment gives Differences something to list.
+    type_shifted(lab, 'V');  // A marked moment gives Differences something to list.
     lab.app.platform().use_source_line = [](const cmd::UseSourceLine&) {};
     lab.to(600'000);
     lab.check_parts();
@@ -148,7 +149,7 @@ TEST_CASE("maximize: a part fills the stage with larger text, and takes the whee
   lab.press("Maximize the timeline");
   CHECK(lab.find("Logical clocks") != nullptr);
   CHECK(lab.app.lab_screen().wants_zoom({1000, 300}));
-  lab.type('v');
+  type_shifted(lab, 'V');
   CHECK(lab.shows_tab("Differences"));
 }
 

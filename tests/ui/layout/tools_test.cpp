@@ -11,6 +11,7 @@
 #include "tests/required.h"
 #include "tests/ui/layout/lab_check.h"
 #include "tests/ui/layout/layout_faults_of.h"
+#include "tests/ui/shifted_keys.h"
 #include "tests/ui/shown.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/step_text.h"
@@ -147,7 +148,7 @@ TEST_CASE("layout: no tool moves the cluster or the logs, cuts off a sentence or
     for (const uint32_t servers : kClusterSizes) {
       lab.load(random_run("omnipaxos", servers, ++seed));
       // A marked moment gives the Differences tool something to list.
-      ImGui::GetIO().AddInputCharacter('v');
+      type_shifted(lab, 'V');
       lab.record();
       for (int step = 0; step < 3; ++step) lab.app.run()->step(StepUnit::change);
       lab.refresh();

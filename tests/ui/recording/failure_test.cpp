@@ -5,6 +5,7 @@
 #include "tests/files.h"
 #include "tests/ui/input.h"
 #include "tests/ui/layout/layout_faults_of.h"
+#include "tests/ui/shifted_keys.h"
 #include "ui/app/open_files.h"
 #include "ui/views/recording/verbatim_text.h"
 
@@ -78,7 +79,7 @@ TEST_CASE("failure: the story is followed by its cards, its numbers on the timel
 
 TEST_CASE("failure: no view calls a server by its letter") {
   ShownTest shown(source_text(kLateAppend));
-  shown.type('v');
+  type_shifted(shown, 'V');
   const auto check_names = [&shown] {
     const std::vector<LayoutBox> boxes = record_frame(shown);
     std::string all = " ";

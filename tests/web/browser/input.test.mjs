@@ -140,7 +140,7 @@ for (const [ratio, size] of kScreens.slice(0, effort(3, 1))) {
       await until(async () => (await event()) === back + 5, 'four more events');
       await page.keyboard.press('Home');
       await until(async () => (await event()) === 0, 'the start');
-      await page.keyboard.press('e');
+      await page.keyboard.press('Shift+E');
       await settled();
       await expectSelected(page, 'E');
       await page.keyboard.press('Space');

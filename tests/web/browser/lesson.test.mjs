@@ -120,7 +120,7 @@ test('a lecture fills the screen until it ends, and its code opens the very step
     await page.keyboard.press('q');
     await until(() => page.evaluate(() => document.fullscreenElement !== null), 'the lecture fills the screen');
     await go(page, settled, 2);
-    await page.keyboard.press('k');
+    await page.keyboard.press('i');
     const code = page.locator('#code');
     await until(() => code.isVisible(), 'a code is shown');
     const opened = await code.locator('figcaption').textContent();

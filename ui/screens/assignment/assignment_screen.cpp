@@ -206,7 +206,10 @@ HelpWords AssignmentScreen::help(const Frame& /*frame*/) const {
            {"→  ←", "step through your moves"},
            {"Space", "replay or pause"},
            {"Home  End", "jump to the start or end"},
-           {"A–G", "select a server"},
+           {"V  C  R", "propose, crash, restart, if permitted"},
+           {"X  H  E", "partition, heal, time out, if permitted"},
+           {"A–G", "choose the action's server"},
+           {"Shift A–G", "select a server"},
            {"1  6", "state, pending"},
            {"Z", "maximize a panel, or restore it"},
            {"Esc", "close or deselect"}},
@@ -217,6 +220,7 @@ HelpWords AssignmentScreen::help(const Frame& /*frame*/) const {
 }
 
 void AssignmentScreen::handle_keys(Context& context) {
+  take_action_keys(context, shell_.letter_keys);
   handle_transport_keys(context);
   if (key_pressed(ImGuiKey_Escape)) handle_escape();
   if (!shell_.letter_keys) return;

@@ -4,9 +4,16 @@
 #include <cctype>
 
 #include "base/text.h"
+#include "ui/chrome/action_keys.h"
+#include "ui/chrome/blank_screen.h"
 #include "ui/chrome/control_bar.h"
+#include "ui/kit/open_menu.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/common/run_player.h"
+#include "ui/screens/common/screen.h"
+#include "ui/views/cluster/lab_picking.h"
+#include "ui/views/cluster/links.h"
+#include "ui/views/common/task_view.h"
 #include "ui/views/log_column/log_area.h"
 #include "ui/views/menus/menus.h"
 #include "ui/views/recording/tested_frame.h"
@@ -46,21 +53,103 @@ std::vector<KeyLine> panel_key_lines(const Frame& frame) {
   return lines;
 }
 
+/// Offers each typed shortcut to `take`, and leaves those for which it returns false to other handlers.
+template <class Take>
+void take_typed_shortcuts(const Take& take) {
+  ImVector<ImWchar>& typed = ImGui::GetIO().InputQueueCharacters;
+  int position = 0;
+  for (const unsigned character : typed_shortcuts()) {
+    if (take(character))
+      typed.erase(typed.begin() + position);
+    else
+      ++position;
+  }
+}
+
+bool take_action_key(Context& context, unsigned character) {
+  const ActionPicker& picker = context.selection.picker;
+  const Observation& seen = context.frame.observation;
+  if (const std::optional<ServerId> server = typed_server(picker, seen, character))
+    return pick_server(context, *server);
+  const ActionKey* key = typed_action(character);
+  if (key == nullptr || !offers_action(context.frame, key->kind)) return false;
+  if (key->action == PickableAction::none) {
+    cancel_pick(context);
+    if (has_link_to_heal(seen)) perform(context, {.kind = key->kind});
+  } else if (key->action == picker.action() && picker.can_apply(seen)) {
+    apply_pick(context);
+  } else {
+    toggle_pick(context, key->action);
+  }
+  return true;
+}
+
+/// Handles the letters that mean something else without Shift. Returns whether `key` is one of them.
+bool handle_shifted_lab_key(Context& context, unsigned key, RunMenu& menu) {
+  const Frame& frame = context.frame;
+  const ImVec2 size = ImGui::GetIO().DisplaySize;
+  if (key >= 'a' && key <= 'i') {
+    const auto server = static_cast<ServerId>(key - 'a' + 1);
+    if (server_of(frame.observation, server) == nullptr) return true;
+    ask(context, cmd::SelectServer{server});
+    ask(context, cmd::ShowPanel{PanelId::state});
+    return true;
+  }
+  switch (key) {
+    case 'r':
+      if (frame.task == nullptr) menu.open(RunMenu::Page::until, {px(16), size.y});
+      return true;
+    case 'v':
+      ask(context, frame.marked != nullptr ? Command(cmd::Unmark{}) : cmd::MarkMoment{});
+      return true;
+    case 'w':
+      if (const uint64_t cause = frame.observation.event.cause_event; cause != 0)
+        ask(context, cmd::SeekEvent{cause});
+      return true;
+    case 'x':
+      if (!frame.read_only) ask(context, faults_command(context.memory, {size.x / 3, px(112)}, false));
+      return true;
+    default:
+      return false;
+  }
+}
+
 }  // namespace
+
+void take_action_keys(Context& context, bool letter_keys) {
+  if (context.frame.read_only || menu_is_open()) return;
+  if (is_apply_key_pressed(context.selection.picker, context.frame.observation)) apply_pick(context);
+  if (letter_keys)
+    take_typed_shortcuts([&](unsigned character) { return take_action_key(context, character); });
+}
+
+void take_lecture_keys(Context& context, bool letter_keys) {
+  const bool is_shifted = ImGui::GetIO().KeyShift;
+  // Otherwise N and P move through the narration.
+  const bool letters_step =
+      letter_keys && context.frame.lesson.empty() && failed_run(context.frame) == nullptr;
+  take_typed_shortcuts([&](unsigned character) {
+    const unsigned key = key_cap(character);
+    if (is_blanking_key(character, true))
+      blank_screen(context.memory);
+    else if ((key == ' ' && !is_shifted) || (key == 'N' && letters_step))
+      ask(context, cmd::Step{});
+    else if (key == 'P' && letters_step)
+      ask(context, cmd::StepBack{});
+    else if (key == 'I' && letter_keys && !is_shifted)
+      ask(context, cmd::Share{ShareKind::qr_code});
+    else
+      return key == ' ';  // Shift Space replays a lesson's step, so here it must not start playing.
+    return true;
+  });
+}
 
 void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& menu) {
   const Frame& frame = context.frame;
   const unsigned key = character >= 'A' && character <= 'Z' ? character - 'A' + 'a' : character;
   const TimeUs end_us = std::max(frame.end_us, frame.timeline.last_time_us);
   const ImVec2 size = ImGui::GetIO().DisplaySize;
-  if (key >= 'a' && key <= 'i') {
-    const auto server = static_cast<ServerId>(key - 'a' + 1);
-    if (server_of(frame.observation, server) == nullptr) return;
-    ask(context, cmd::SelectServer{server});
-    return ask(context, cmd::ShowPanel{PanelId::state});
-  }
-  // An assignment has neither Run until nor network settings.
-  if (frame.task != nullptr && (key == 'r' || key == 'l')) return;
+  if (ImGui::GetIO().KeyShift && handle_shifted_lab_key(context, key, menu)) return;
   switch (key) {
     case '[':
       return change_speed(context, speed, -1);
@@ -78,8 +167,8 @@ void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& 
                                                      : end_us);
     case 'm':
       return menu.open(RunMenu::Page::shown, {px(16), size.y});
-    case 'r':
-      return menu.open(RunMenu::Page::until, {px(16), size.y});
+    case 'g':
+      return ask(context, play_or_pause(frame.playing));
     case 'j':
       return ask(context, cmd::ReturnToLesson{});
     case 'q':
@@ -92,8 +181,6 @@ void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& 
       return change_narration_step(context, -1);
     case 'u':
       return ask(context, cmd::ToggleChosen{});
-    case 'v':
-      return ask(context, frame.marked != nullptr ? Command(cmd::Unmark{}) : cmd::MarkMoment{});
     case '8':
       if (frame.observation.has_shadow_log)
         show_shadow_entries(context.memory, !shows_shadow_entries(context.memory, frame.observation));
@@ -102,13 +189,9 @@ void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& 
       context.selection.eyes = context.selection.eyes != 0 ? 0 : context.selection.server;
       return;
     case 'l':
-    case 'x':
-      if (!frame.read_only)
-        context.commands.push_back(faults_command(context.memory, {size.x / 3, px(112)}, key == 'l'));
-      return;
-    case 'w':
-      if (const uint64_t cause = frame.observation.event.cause_event; cause != 0)
-        ask(context, cmd::SeekEvent{cause});
+      // An assignment has no network settings.
+      if (!frame.read_only && frame.task == nullptr)
+        ask(context, faults_command(context.memory, {size.x / 3, px(112)}, true));
       return;
     default:
       for (const Panel& panel : panels())
@@ -122,16 +205,19 @@ HelpWords lab_help(const Frame& frame) {
   const auto add = [&](const std::vector<KeyLine>& lines) {
     keys.insert(keys.end(), lines.begin(), lines.end());
   };
+  if (!frame.read_only) add(action_key_lines());
   add({{"[  ]", "play slower or faster"},
-       {"A–I", "select a server"},
-       {"W", "go to the cause of this event"},
-       {"R", "run to an event or set breakpoints"},
-       {"V", "mark this moment for comparison"},
+       {"Shift A–I", "select a server"},
+       {"Shift W", "go to the cause of this event"},
+       {"Shift R", "run to an event or set breakpoints"},
+       {"Shift V", "mark this moment for comparison"},
        {"Y", "selected server's point of view"},
        {"U", "show chosen values (global view)"},
        {"M", "filter messages"}});
   if (!frame.read_only)
-    add({{"X", "inject a fault"}, {"L", "network settings"}, {shortcut_name("Z"), "undo the last action"}});
+    add({{"Shift X", "more faults"},
+         {"L", "network settings"},
+         {shortcut_name("Z"), "undo the last action"}});
   add({{"J", "back to the lesson"},
        {"N  P", failed_run(frame) != nullptr ? "next or previous step of the failure"
                                              : "next or previous lesson step"}});
@@ -140,7 +226,9 @@ HelpWords lab_help(const Frame& frame) {
   add({{"+  -  0", "zoom the timeline in, out or to fit"},
        {"Z", "maximize a panel, or restore it"},
        {"Q", "lecture mode"},
-       {"K", "ask the class, in a lecture"},
+       {"Space  G", "step, play or pause (lecture mode)"},
+       {"K  I", "ask the class, QR code (lecture mode)"},
+       {".  B", "blank the screen (lecture mode)"},
        {"/", "search"},
        {"Esc", "close or deselect"}});
   if (frame.read_only)

@@ -443,6 +443,8 @@ HelpWords LabScreen::help(const Frame& frame) const {
 }
 
 void LabScreen::handle_keys(Context& context) {
+  take_action_keys(context, shell_.letter_keys);
+  if (workspace_.presenting) take_lecture_keys(context, shell_.letter_keys);
   handle_transport_keys(context);
   handle_story_keys(context);
   if (key_pressed(ImGuiKey_Escape)) handle_escape();

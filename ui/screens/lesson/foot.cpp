@@ -96,6 +96,8 @@ FootPress draw_lecture_buttons(Context& context, const Rect& row, const FootLook
   // Readers and the keyboard come to Next first.
   if (big_button(context, next_at, next)) press = FootPress::next;
   if (can_share(context, ShareKind::qr_code) && big_button(context, code_at, code)) press = FootPress::code;
+  if (can_share(context, ShareKind::qr_code) && hovered(code_at)) tooltip("Show a QR code for this step. Key: I");
+  if (hovered(what_if_at)) tooltip("Key: W");
   if (big_button(context, what_if_at, what_if)) press = FootPress::what_if;
   if (big_button(context, exit_at, exit)) press = FootPress::exit;
   for (const Rect& rect : {next_at, code_at, exit_at}) rounded_rect(canvas(), grown(rect, px(1)), 0, with_alpha(ink.bg0, foot.faded), 0, 0);

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "ui/kit/input_pacing.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/common/revision.h"
 #include "ui/screens/lesson/bare_comparison.h"
@@ -28,7 +27,7 @@ void LessonScreen::start(std::unique_ptr<LessonPlay> play) {
   play_ = std::move(play);
   story_ = LessonStory::of(play_->script_run());
   if (in_lab_) lecture_ = false;  // Only the lesson that was left for the lab returns as a lecture.
-  in_lab_ = black_ = false;
+  in_lab_ = false;
   question_ = {};
   task_ = {};
   arrive();
@@ -172,13 +171,6 @@ void LessonScreen::choose(size_t option) {
 // --- keys and presses
 
 LessonScreen::Wish LessonScreen::take_keys(TopBarView& bar) {
-  ImGuiIO& io = ImGui::GetIO();
-  if (black_) {
-    if (!any_key_pressed() && io.InputQueueCharacters.empty()) return Wish::none;
-    black_ = false;
-    io.InputQueueCharacters.resize(0);  // the key that returns does nothing else
-    return Wish::none;
-  }
   if (question_.asked().is_typing() && key_pressed(ImGuiKey_Backspace)) question_.asked().erase_digit();
   if (key_pressed(ImGuiKey_Enter)) question_.asked().stop_typing();
   if (key_pressed(ImGuiKey_Escape) && bar.menu == TopMenu::none) {
@@ -209,7 +201,6 @@ bool LessonScreen::take_character(unsigned character, bool shift, bool letters, 
       wish = press_next();
     return true;
   }
-  if (character == '.' || (lecture_ && (character == 'b' || character == 'B'))) return black_ = true;
   if (lecture_ && letters && (character == 'w' || character == 'W'))
     return what_if_ ? end_what_if() : begin_what_if(), true;
   // Votes and answers wait with the lesson.
@@ -241,6 +232,12 @@ bool LessonScreen::take_character(unsigned character, bool shift, bool letters, 
       return set_lecture(!lecture_), true;
     case 'k':
     case 'K':
+      if (!lecture_ || what_if_) return false;
+      if (playhead_.moving()) arrive();
+      if (question_.is_waiting()) go_on();
+      return question_.asked().open;
+    case 'i':
+    case 'I':
       if (!lecture_) return false;
       wish = Wish::code;
       return true;
@@ -372,11 +369,6 @@ LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarVi
   timed.now_s = now_s_;
   Context context = outer.with(timed);
   scrolling_ = {};
-  if (black_) {
-    canvas().AddRectFilled(view.min, view.max, IM_COL32_BLACK);
-    black_ = !hot_area(context, "black screen", view, "Show the lesson again", "");
-    return Wish::none;
-  }
   if (what_if_) {
     if (what_if_->draw(context, view))
       end_what_if();

@@ -137,7 +137,7 @@ class LessonScreen {
   LessonQuestion question_;
   TaskAttempt task_;
   Terms terms_;
-  bool in_lab_ = false, lecture_ = false, black_ = false, ends_route_ = false, exports_packages_ = true;
+  bool in_lab_ = false, lecture_ = false, ends_route_ = false, exports_packages_ = true;
   double now_s_ = 0, pointer_s_ = 0;  ///< when the pointer moved last
   Rect scrolling_;                    ///< LessonLook::scrolling of the last frame.
   std::string news_;

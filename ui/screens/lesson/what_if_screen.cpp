@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "ui/chrome/action_keys.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/focus_layout.h"
@@ -23,19 +24,19 @@ constexpr char kNothingMore[] = "Nothing more happens until you change something
 struct WhatIfButton {
   const char* word;
   const char* icon;
-  char key;
   PickableAction action = PickableAction::none;
+  const char* key_hint = nullptr;  ///< Null for an action, whose keys are those of the lab.
 };
 /// Indexed by WhatIfScreen::Control.
-constexpr WhatIfButton kWhatIfButtons[] = {{"Propose", icon::plus, 'V', PickableAction::propose},
-                                           {"Crash", icon::bolt, 'C', PickableAction::crash},
-                                           {"Restart", icon::again, 'R', PickableAction::restart},
-                                           {"Partition", icon::scissors, 'X', PickableAction::partition},
-                                           {"Heal", icon::link, 'H'},
-                                           {"Time out", icon::clock, 'E', PickableAction::time_out},
-                                           {"Step", icon::step_forward, 'N'},
-                                           {"Play", icon::play, 'G'},
-                                           {"Back to the lesson", icon::reply, 'W'}};
+constexpr WhatIfButton kWhatIfButtons[] = {{"Propose", icon::plus, PickableAction::propose},
+                                           {"Crash", icon::bolt, PickableAction::crash},
+                                           {"Restart", icon::again, PickableAction::restart},
+                                           {"Partition", icon::scissors, PickableAction::partition},
+                                           {"Heal", icon::link},
+                                           {"Time out", icon::clock, PickableAction::time_out},
+                                           {"Step", icon::step_forward, {}, "Keys: Space, → or N"},
+                                           {"Play", icon::play, {}, "Key: G"},
+                                           {"Back to the lesson", icon::reply, {}, "Keys: Esc or W"}};
 
 /// Converts pixels of a 1280×720 slide to device pixels.
 float slide_px(float length) {
@@ -79,7 +80,7 @@ void draw_keep_buttons(Context& context, ImVec2 top_right) {
     const float right = top_right.x - slide_px(as_link ? 0 : 72);
     const Rect rect{{right - slide_px(66), top_right.y}, {right, top_right.y + slide_px(42)}};
     const char *word = as_link ? "Link" : "Keep", *label = as_link ? "Copy a link" : "Keep in My work";
-    if (hovered(rect)) tooltip(concat(label, ". Key: ", as_link ? "L" : "S"));
+    if (hovered(rect)) tooltip(concat(label, ". Key: ", as_link ? "Shift S" : "S"));
     if (big_button(context, rect, {.key = label, .word = word, .css_size = 16, .label = label}))
       ask(context, cmd::KeepWhatIf{as_link});
   }
@@ -185,6 +186,7 @@ void WhatIfScreen::step_back() {
 }
 
 void WhatIfScreen::take_keys() {
+  if (is_apply_key_pressed(picker_, seen_[0])) press(kPartition);
   if (key_pressed(ImGuiKey_PageDown) || key_pressed(ImGuiKey_RightArrow) || key_pressed(ImGuiKey_DownArrow))
     press(kStep);
   if (key_pressed(ImGuiKey_PageUp) || key_pressed(ImGuiKey_LeftArrow) || key_pressed(ImGuiKey_UpArrow) ||
@@ -195,17 +197,16 @@ void WhatIfScreen::take_keys() {
 bool WhatIfScreen::take_character(unsigned character, bool letters) {
   if (character == ' ') return press(kStep), true;
   if (!letters) return false;
-  const unsigned key = character >= 'a' && character <= 'z' ? character - 'a' + 'A' : character;
-  for (const ServerView& server : seen_[0].servers) {
-    const bool is_named = key == 'A' + server.id - 1 || (server.id <= 9 && key == '0' + server.id);
-    if (picker_.waits() && is_named && !is_twin(server.id)) return pick(server.id), true;
-  }
+  if (const std::optional<ServerId> server = typed_server(picker_, seen_[0], character))
+    return pick(*server), true;
+  if (const ActionKey* typed = typed_action(character))
+    for (uint8_t control = 0; control < kStep; ++control)
+      if (kWhatIfButtons[control].action == typed->action) return press(static_cast<Control>(control)), true;
+  const unsigned key = key_cap(character);
+  if (key == 'N') return press(kStep), true;
   if (key == 'P') return step_back(), true;
-  if ((key == 'S' || key == 'L') && !in_lms_package())
-    return typed_request_ = cmd::KeepWhatIf{key == 'L'}, true;
-  for (uint8_t control = 0; control < kReturn; ++control)
-    if (key == static_cast<unsigned>(kWhatIfButtons[control].key))
-      return press(static_cast<Control>(control)), true;
+  if (key == 'G') return press(kPlay), true;
+  if (key == 'S' && !in_lms_package()) return typed_request_ = cmd::KeepWhatIf{ImGui::GetIO().KeyShift}, true;
   return false;
 }
 
@@ -404,11 +405,8 @@ WhatIfScreen::Control WhatIfScreen::draw_controls(Context& context, const Rect& 
       button.shape = icon::pause;
     }
     if (i < kStep && button.enabled) rounded_rect(canvas(), rect, px(8), mix(ink.bg0, ink.text, 0.07f), 0, 0);
-    if (hovered(rect))
-      tooltip(concat(i == kStep     ? "Keys: Space, → or "
-                     : i == kReturn ? "Keys: Esc or "
-                                    : "Key: ",
-                     std::string_view(&kWhatIfButtons[i].key, 1)));
+    if (const WhatIfButton& row_entry = kWhatIfButtons[i]; hovered(rect))
+      tooltip(row_entry.key_hint != nullptr ? row_entry.key_hint : action_key_hint(row_entry.action));
     if (big_button(context, rect, button)) pressed = static_cast<Control>(i);
   }
   return pressed;

@@ -23,6 +23,10 @@ void cancel_pick(Context& context) {
   context.animating |= context.selection.picker.cancel();
 }
 
+void apply_pick(Context& context) {
+  perform(context, context.selection.picker.apply(context.frame.observation));
+}
+
 bool pick_server(Context& context, ServerId id) {
   if (!context.selection.picker.waits() || context.frame.read_only) return false;
   const auto picked = context.selection.picker.pick({Item::Kind::server, id}, context.frame.observation);

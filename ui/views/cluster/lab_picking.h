@@ -7,7 +7,9 @@ namespace paxoscope::ui {
 
 void toggle_pick(Context& context, PickableAction action);
 void cancel_pick(Context& context);
-/// Gives the waiting action a server that the user has clicked. Returns false if none is waiting.
+/// Performs the partition that waits. Requires the picker's can_apply().
+void apply_pick(Context& context);
+/// Gives the waiting action a server that the user has chosen. Returns false if none is waiting.
 bool pick_server(Context& context, ServerId id);
 
 }  // namespace paxoscope::ui

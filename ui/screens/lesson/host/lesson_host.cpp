@@ -6,6 +6,8 @@
 
 #include "engine/file/writer.h"
 #include "scenarios/builtin.h"
+#include "ui/chrome/action_keys.h"
+#include "ui/chrome/blank_screen.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/screens/common/revision.h"
 #include "ui/screens/lesson/host/figure_menu.h"
@@ -73,9 +75,18 @@ bool LessonHost::draw() {
 void LessonHost::handle_keys() {
   if (ImGui::GetIO().WantTextInput || shell_.bar.menu != TopMenu::none) return;
   LessonScreen::Wish wish = lesson_.take_keys(shell_.bar);
-  for (const unsigned character : typed_shortcuts())
-    if (!lesson_.take_character(character, ImGui::GetIO().KeyShift, shell_.letter_keys, wish))
+  for (const unsigned character : typed_shortcuts()) {
+    if (lesson_.take_character(character, ImGui::GetIO().KeyShift, shell_.letter_keys, wish)) continue;
+    if (is_blanking_key(character, lesson_.lecture())) {
+      blank_screen(memory_);
+    } else if (key_cap(character) == 'K' && shell_.letter_keys && lesson_.lecture()) {
+      shell_.notice.dismiss_notice();
+      shell_.notice.add_notice("There is no question to ask at this step.");
+      shell_.notice.expire_after_reading(shell_.now_s);
+    } else {
       handle_common_key(character);
+    }
+  }
   follow(wish);
 }
 
@@ -119,19 +130,18 @@ void LessonHost::keep_what_if(bool as_link) {
 }
 
 HelpWords LessonHost::help(const Frame& /*frame*/) const {
-  if (lesson_.in_what_if())
-    return {{{"Space", "step (also PageDown, →)"},
-             {"PageUp", "take back a step or a change (also ←)"},
-             {"G", "play or pause"},
-             {"V C R", "propose, crash, restart"},
-             {"X H E", "partition, heal, time out"},
-             {"A–I, 1–9", "choose the action's server"},
-             {"S", "keep it in My work"},
-             {"L", "copy a link to it"},
-             {"Esc", "back to the lesson (also W)"}},
-            "What if…",
+  if (lesson_.in_what_if()) {
+    std::vector<KeyLine> keys = action_key_lines();
+    keys.insert(keys.end(), {{"Space", "step (also PageDown, →)"},
+                             {"PageUp", "take back a step or a change (also ←)"},
+                             {"G", "play or pause"},
+                             {"S", "keep it in My work"},
+                             {"Shift S", "copy a link to it"},
+                             {"Esc", "back to the lesson (also W)"}});
+    return {keys, "What if…",
             "You are acting on a copy of the run, without the script. Going back discards your changes, "
             "unless you keep them."};
+  }
   return {{{"Space", "continue, or skip the animation"},
            {"PageDown", "continue (also →)"},
            {"PageUp", "go back (also ←)"},
@@ -141,7 +151,8 @@ HelpWords LessonHost::help(const Frame& /*frame*/) const {
            {"J", "switch between lesson and lab"},
            {"Q", "lecture mode"},
            {"W", "what if… (lecture mode)"},
-           {"K", "QR code for this step (lecture mode)"},
+           {"K", "ask the step's question (lecture mode)"},
+           {"I", "QR code for this step (lecture mode)"},
            {".", "blank the screen until a key is pressed"},
            {"/", "search"},
            {"Esc", "leave lecture mode, deselect a tool"}},
