@@ -55,8 +55,8 @@ export function listenToKeys(app, screen, canvas, wake) {
     const key = nameOf(event);
     if (event.ctrlKey || event.metaKey) return kWithControl.has(key);
     if (event.altKey) return false;
-    return kUsed.has(key) || (kUsedInLessons.has(key) && app.teaching()) || (kCharacters.has(key) && app._ui_letter_keys() !== 0) ||
-      (kUsedOnSliders.has(key) && event.target.matches(kSliders));
+    return kUsed.has(key) || (kUsedInLessons.has(key) && app.teaching()) || (key === '.' && app.lecturing()) ||
+      (kCharacters.has(key) && app._ui_letter_keys() !== 0) || (kUsedOnSliders.has(key) && event.target.matches(kSliders));
   }
 
   function handle(event, down) {
@@ -64,6 +64,8 @@ export function listenToKeys(app, screen, canvas, wake) {
     if (!isOurs(event) || (down && leavesFrame(event))) return;
     const command = event.ctrlKey || event.altKey || event.metaKey;
     const character = down && !command && [...event.key].length === 1 && !kBrowserCharacters.has(event.key);
+    // Once servers are chosen by their letters, Enter must apply the partition, and not press the focused server.
+    if (character && event.target.hasAttribute('data-choice')) moveFocus(canvas);
     app._ui_key(keyNumber(event), down, modifiers(event));
     // A Mac reports no release of a key that was pressed together with Cmd.
     if (down && event.metaKey) app._ui_key(keyNumber(event), 0, modifiers(event));

@@ -13,6 +13,7 @@ const kHeading = 5;
 const kRegion = 6;
 const kTextArea = 7;
 const kStartsTyping = 1 << 31;  // as in ui/kit/semantics.h
+const kIsNextChoice = 1 << 30;  // as in ui/kit/choice_focus.h
 // Longer than any text that the app accepts, so that the app refuses text that was cut here.
 const kMaxTextAreaLength = 20_000;
 
@@ -53,6 +54,7 @@ function element(role) {
 
 function describe(target, role, label, value, state) {
   target.toggleAttribute('data-typing', role !== kSlider && (state & kStartsTyping) !== 0);
+  target.toggleAttribute('data-choice', role === kButton && (state & kIsNextChoice) !== 0);
   if (role === kText || role === kHeading) {
     target.textContent = value ? `${label}: ${value}` : label;
     return;
@@ -127,10 +129,13 @@ export function createMirror(app, canvas, wake, textual) {
     return item.element;
   }
 
+  const firstChoice = () => host.querySelector('[data-choice]');
+
   function updateItems() {
     ++round;
     const scale = canvas.clientWidth / canvas.width;
     const focused = document.activeElement;
+    const hadFocus = host.contains(focused), hadChoice = firstChoice() !== null;
     const count = app._sem_count();
     let at = app._sem_items() >> 2;
     let previous = null;
@@ -144,6 +149,8 @@ export function createMirror(app, canvas, wake, textual) {
     }
     // An element that is moved among the others loses the focus.
     if (focused !== document.activeElement && host.contains(focused)) moveFocus(focused);
+    // The keyboard goes from an action's button straight to the servers that it waits for.
+    if (hadFocus && !hadChoice && firstChoice()) moveFocus(firstChoice());
   }
 
   function speak() {

@@ -104,7 +104,7 @@ paxoscope_library(paxoscope_fixture ${fixture_sources})
 target_link_libraries(paxoscope_fixture PUBLIC paxoscope_ui)
 paxoscope_tests(ui paxoscope_fixture paxoscope_book paxoscope_link)
 if(TARGET test-ui)
-  foreach(part editor other_program cluster_follower file_tail keyboard_menu live_url quit_prompt trace_follower)  # These need no window.
+  foreach(part editor other_program cluster_follower file_tail keyboard_focus keyboard_menu live_url quit_prompt trace_follower)  # These need no window.
     target_sources(test-ui PRIVATE ../ui/desktop/${part}.cpp)
   endforeach()
   target_sources(test-ui PRIVATE ../core/server/node/address.cpp)

@@ -38,6 +38,10 @@ bool is_menu_key_pressed(ImGuiKey key) {
   return ImGui::IsKeyPressed(key, kMenuKeyOwner, ImGuiInputFlags_Repeat);
 }
 
+bool has_menu_kept_keys() {
+  return ImGui::GetKeyOwner(ImGuiKey_Enter) == kMenuKeyOwner;
+}
+
 /// The lock holds if the next frame has the key down.
 void keep_keys_from_screen() {
   for (const ImGuiKey key :

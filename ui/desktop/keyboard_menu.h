@@ -17,5 +17,7 @@ int keyboard_menu(Context& context, std::string_view key, ImVec2 at, std::string
 void keep_keys_from_screen();
 /// Also sees a key that is kept from the screen.
 bool is_menu_key_pressed(ImGuiKey key);
+/// Returns whether the last frame called keep_keys_from_screen(). Call it between frames.
+bool has_menu_kept_keys();
 
 }  // namespace paxoscope::ui

@@ -30,6 +30,7 @@
 #include "ui/desktop/files.h"
 #include "ui/desktop/following.h"
 #include "ui/desktop/full_screen.h"
+#include "ui/desktop/keyboard_focus.h"
 #include "ui/desktop/live_url.h"
 #include "ui/desktop/menu_bar.h"
 #include "ui/desktop/opening.h"
@@ -376,9 +377,11 @@ Restart run_window(App& app, GLFWwindow* window, Sharing& sharing, Following& fo
   FullScreen full_screen(window);
   MenuBar menu(app, sharing, following);
   QuitPrompt quit(app);
+  KeyboardFocus focus(app.semantics());
   Surface surface;
   ImU32 unconverted_id = 0;
   app.platform().draw_controls = [&](Context& context) {
+    focus.update(context);  // The menus come later, because they have keys of their own.
     menu.draw(context, static_cast<float>(surface.bar_height));
     quit.draw(context);
   };
@@ -420,6 +423,7 @@ Restart run_window(App& app, GLFWwindow* window, Sharing& sharing, Following& fo
     }
     app.set_size(surface.width, surface.height - surface.bar_height, surface.scale);
     app.set_today(today());
+    focus.take_press();
     more = draw(app, window, surface, glfwGetTime(), &unconverted_id);
     finish_sharing(window, sharing, surface);
     if (const std::string now = window_title(app, sharing); std::exchange(title, now) != now) {

@@ -1,6 +1,7 @@
 #include "ui/views/cluster/nodes.h"
 
 #include "base/text.h"
+#include "ui/kit/choice_focus.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/layout_recorder.h"
 #include "ui/kit/widgets.h"
@@ -296,7 +297,8 @@ bool react_to_nodes(Context& context, const StageLayout& layout) {
     bool selected = context.semantics.add(
         key, SemanticRole::button, "Server " + server_name(context.frame.observation, server.id),
         server_state(server, context.frame.observation, quorum_fact_text(context.frame, server)), area,
-        context.selection.server == server.id);
+        (context.selection.server == server.id ? 1 : 0) |
+            (aims_at(context.selection.picker.aim(), server) ? kIsNextChoice : 0));
     if (context.semantics.focused(key)) focus_ring(area, 28);
     const bool over = hovered(grown(area, px(8))) && distance(pointer, place->centre) < layout.radius * 1.35f;
     if (over || (place->facts.width() > 0 && hovered(place->facts))) {
