@@ -50,6 +50,8 @@ struct ShadowGrid {
   }
 
   [[nodiscard]] bool shows(LogIndex index) const { return index >= first && index <= last; }
+  /// Returns whether the boundary before `index` lies at the edge of a column.
+  [[nodiscard]] bool shows_boundary(LogIndex index) const { return index >= first && index <= last + 1; }
   [[nodiscard]] float index_x(LogIndex index) const {
     return left + pitch * static_cast<float>(index - first);
   }
@@ -191,8 +193,9 @@ class ShadowLogPainter {
     const ShadowPicture& old = before_ != nullptr && before_->mark != 0 ? *before_ : picture_;
     const ShadowPicture& shown = share_ < 0.5f ? old : picture_;
     if (picture_.mark == 0) return;
-    const float x = std::round(x_of(old) + (x_of(picture_) - x_of(old)) * share_),
-                middle = y((kShadowChipTop + kShadowChipHeight + kShadowFutureTop) / 2);
+    const float middle = y((kShadowChipTop + kShadowChipHeight + kShadowFutureTop) / 2);
+    if (!grid_.shows_boundary(shown.mark_index)) return point_to_mark(shown, middle);
+    const float x = std::round(x_of(old) + (x_of(picture_) - x_of(old)) * share_);
     const ImVec2 top{x, y(kShadowChipTop - 0.15f)}, bottom{x, middle + px(size_ * 0.5f)};
     shown.is_mark_decided ? canvas().AddLine(top, bottom, ink.text, line_width(2))
                           : dashed_line(canvas(), top, bottom, ink.text, line_width(2), px(4), px(3));
@@ -201,6 +204,23 @@ class ShadowLogPainter {
     const float left =
         x - px(6) - width >= area_.min.x ? x - px(6) - width : std::min(x + px(6), area_.max.x - width);
     text({left, middle}, Font::regular, small_size(), ink.text, words);
+    mark_label_ = {{left - px(3), middle - px(size_ * 0.55f)},
+                   {left + width + px(3), middle + px(size_ * 0.55f)}};
+  }
+
+  /// A mark beyond the columns gets no line. An arrow points its way, and the label names its index.
+  void point_to_mark(const ShadowPicture& shown, float middle) {
+    const bool is_left = shown.mark_index < grid_.first;
+    const std::string words = concat(mark_words(shown), ", before index ", shown.mark_index);
+    const float arrow = px(size_), gap = px(6), room = area_.width() - arrow - gap,
+                size = fitting_size(Font::regular, small_size(), kMinShadowText, words, room),
+                width = arrow + gap + std::min(text_width(Font::regular, size, words), room),
+                left = is_left ? area_.min.x : area_.max.x - width;
+    const ImVec2 tip{is_left ? left : left + width, middle}, way{is_left ? -1.0f : 1.0f, 0};
+    canvas().AddLine(along(tip, way, -arrow), along(tip, way, -px(4)), ink.text, line_width(2));
+    arrow_head(canvas(), tip, way, px(9), ink.text);
+    elided_text({is_left ? left + arrow + gap : left, middle}, Font::regular, size, ink.text, words,
+                room + 1);
     mark_label_ = {{left - px(3), middle - px(size_ * 0.55f)},
                    {left + width + px(3), middle + px(size_ * 0.55f)}};
   }
@@ -367,7 +387,9 @@ class ShadowLogPainter {
                     rows);
     if (picture_.mark != 0)
       semantics.add("low-water mark", SemanticRole::text, mark_words(picture_),
-                    concat("before index ", picture_.mark_index), mark_label_);
+                    concat("before index ", picture_.mark_index,
+                           grid_.shows_boundary(picture_.mark_index) ? "" : ", outside the entries shown"),
+                    mark_label_);
   }
 
   Context& context_;

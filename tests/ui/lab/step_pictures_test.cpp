@@ -1,0 +1,48 @@
+// What the pictures of a story's steps keep when room is short, and how they use the room that they have.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <cfloat>
+#include <string>
+#include <vector>
+
+#include "scenarios/builtin.h"
+#include "tests/ui/lab/lab_user.h"
+
+namespace paxoscope::ui::subjects_test {
+
+std::vector<LayoutBox> drawn_boxes(Shown& shown, LayoutBox::Kind kind) {
+  const LayoutRecorder recorder;
+  shown.app.frame(shown.now += 0.02);
+  std::vector<LayoutBox> boxes = recorder.boxes;
+  std::erase_if(boxes, [&](const LayoutBox& box) { return box.kind != kind; });
+  return boxes;
+}
+
+/// Returns the places at which exactly these words are drawn.
+std::vector<LayoutBox> drawn_words(Shown& shown, std::string_view words) {
+  std::vector<LayoutBox> boxes = drawn_boxes(shown, LayoutBox::Kind::text);
+  std::erase_if(boxes, [&](const LayoutBox& box) { return box.name != words; });
+  return boxes;
+}
+
+void act_in(Lab& lab, const std::string& action) {
+  lab.change(cmd::Perform{required(parse_action(action))});
+}
+
+TEST_CASE("step pictures: a low-water mark beyond the columns is pointed to, with its index") {
+  for (const int width : {1280, 390}) {
+    Lab lab(width, 844);
+    act_in(lab, "isolate A");
+    for (int value = 3; value <= 8; ++value) act_in(lab, concat("propose A z=", value));
+    lab.app.show_lab_view(Subject::futures);
+    lab.settle();
+    const std::string mark = lab.beginning("Low-water mark");
+    CHECK(lab.value(mark).ends_with(", outside the entries shown"));
+    CHECK(drawn_words(lab, mark).empty());
+    CHECK(drawn_words(lab, mark + ", before index 2").size() == 1);
+    lab.check_layout();
+  }
+}
+
+}  // namespace paxoscope::ui::subjects_test
