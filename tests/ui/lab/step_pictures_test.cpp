@@ -45,4 +45,26 @@ TEST_CASE("step pictures: a low-water mark beyond the columns is pointed to, wit
   }
 }
 
+TEST_CASE("step pictures: both sides of a comparison show more than their last entry") {
+  for (const int width : {1440, 1280, 390}) {
+    Lab lab(width, 900);
+    lab.change(cmd::CompareWith{RightSide{"raft"}});
+    act_in(lab, "crash A");
+    for (int press = 0; press < 20; ++press) press_key(lab, ImGuiKey_PageDown);
+    CAPTURE(width);
+    CHECK(drawn_words(lab, "x=1").size() == 10);
+  }
+}
+
+TEST_CASE("step pictures: on a phone, every step of a Raft election has the Term column") {
+  Lab lab(390, 844);
+  lab.change(cmd::SetProtocol{"raft"});
+  act_in(lab, "crash A");
+  for (int press = 0; press < 6; ++press) {
+    INFO(lab.headline());
+    CHECK(drawn_words(lab, "Term").size() == 1);
+    press_key(lab, ImGuiKey_PageDown);
+  }
+}
+
 }  // namespace paxoscope::ui::subjects_test

@@ -16,8 +16,13 @@ namespace {
 
 // These are multiples of the text's size.
 constexpr float kTableRowPitch = 2.5f, kTableHeadingPitch = 1.5f, kTableLogPitch = 4.2f,
-                kMinTableLogPitch = 2.7f, kTableColumnGap = 1;
+                kNarrowTableLogPitch = 3.4f, kMinTableLogPitch = 2.7f, kTableColumnGap = 1;
 constexpr float kMinTableText = 11;
+
+/// Returns the least width of a log's column whose entries show their terms, in device pixels.
+float table_log_pitch(const PictureTable& table, float size) {
+  return px(size * (table.is_narrow ? kNarrowTableLogPitch : kTableLogPitch));
+}
 
 float table_heading_size(const PictureTable& table, float size) {
   return std::max(kMinTableText, std::round(size * (table.is_narrow ? 0.9f : 0.78f)));
@@ -25,10 +30,10 @@ float table_heading_size(const PictureTable& table, float size) {
 
 /// Returns the least width of each column, with the gap after it. An empty column has none.
 std::vector<float> table_column_widths(const PictureTable& table, float size) {
-  const float min_log_columns = table.is_narrow ? 1.6f : 3;
+  const float min_log_columns = table.is_narrow ? 2 : 3;
   std::vector<float> widths;
   for (const PictureTable::Column& column : table.columns) {
-    float width = column.is_log ? px(size * kTableLogPitch * min_log_columns) : 0;
+    float width = column.is_log ? table_log_pitch(table, size) * min_log_columns : 0;
     for (const PictureTable::Row& row : table.rows)
       width = std::max(width, picture_line_width(row.cells[widths.size()], size));
     const float heading =
@@ -89,8 +94,8 @@ void draw_table_logs(Context& context, const Rect& area, const PictureTable& tab
   style.header = (area.height() - row_height * static_cast<float>(logs.servers.size())) / scale();
   style.index_size = table_heading_size(table, size);
   style.columns = std::clamp(
-      static_cast<uint32_t>(area.width() /
-                            px(size * (accepts_whole_logs(logs) ? kMinTableLogPitch : kTableLogPitch))),
+      static_cast<uint32_t>(area.width() / (accepts_whole_logs(logs) ? px(size * kMinTableLogPitch)
+                                                                     : table_log_pitch(table, size))),
       1U, static_cast<uint32_t>(std::max<LogIndex>(longest_log(logs), 1)));
   const auto row_of = [&](const ServerView& server) {
     return std::find_if(table.rows.begin(), table.rows.end(),

@@ -26,6 +26,15 @@ void highlight_named_servers(const Milestone* milestone, PictureTable& table) {
          (milestone->servers != 0 ? milestone->servers : server_bit(milestone->server))) != 0;
 }
 
+/// Returns whether the step is about the terms or ballots that servers have joined.
+bool is_about_epoch(const SubjectMoment& moment) {
+  constexpr Stage kStages[] = {Stage::campaign,        Stage::rival_campaigns, Stage::support_refused,
+                               Stage::campaign_failed, Stage::majority_joined, Stage::leader_announced,
+                               Stage::stepped_down};
+  return std::any_of(std::begin(kStages), std::end(kStages),
+                     [&](Stage stage) { return moment.is_at(stage); });
+}
+
 /// Returns whether the server is a spare, is joining or has been removed.
 bool is_outside(const ServerView& server) {
   return server.configuration == 0 || server.role == Role::retired;
@@ -132,10 +141,13 @@ void add_logs(const SubjectMoment& moment, std::span<const ServerSet> mergeable,
   const Observation& seen = moment.seen;
   PictureTable& table = picture.servers;
   const bool has_log_epoch = catalogue.log_epoch_heading != nullptr;
-  table.columns = {{},
-                   {catalogue.epoch_heading,
-                    static_cast<uint8_t>(has_log_epoch && !moment.is_at(Stage::majority_joined) ? 2 : 0)}};
-  if (has_log_epoch) table.columns.push_back({catalogue.log_epoch_heading});
+  // A narrow table keeps the epoch that the step is about. A last entry's term is in the log's cells anyway.
+  const bool repeats_log = catalogue.log_order == LogOrder::last_entry;
+  const bool keeps_epoch = !has_log_epoch || repeats_log || is_about_epoch(moment);
+  const bool keeps_log_epoch = !repeats_log && !(keeps_epoch && moment.is_narrow);
+  table.columns = {{}, {catalogue.epoch_heading, static_cast<uint8_t>(keeps_epoch ? 0 : 2)}};
+  if (has_log_epoch)
+    table.columns.push_back({catalogue.log_epoch_heading, static_cast<uint8_t>(keeps_log_epoch ? 0 : 2)});
   table.columns.push_back({"Log", 0, true});
   table.columns.push_back({"", 1});
 
