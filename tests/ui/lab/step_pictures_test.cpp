@@ -67,4 +67,14 @@ TEST_CASE("step pictures: on a phone, every step of a Raft election has the Term
   }
 }
 
+TEST_CASE("step pictures: a lesson's stacked sides are called left and right") {
+  for (const int width : {390, 768}) {
+    Lab lab(width, 1024);
+    lab.app.open(
+        required(Run::create(required(load_scenario(find_builtin("omni-behind")->toml, "test")), {})));
+    lab.settle();
+    CHECK(drawn_words(lab, "Left: OmniPaxos").size() == 1);
+  }
+}
+
 }  // namespace paxoscope::ui::subjects_test

@@ -23,6 +23,12 @@ const LessonSizes kTight = {24, 32, 16, 22,             28, 14,  //
 
 constexpr const char* kSideNames[] = {"Left", "Right"};
 
+/// A lesson's text says left and right even where the sides are stacked, so this goes before a stacked side's name. Sides with one
+/// protocol are called that already.
+std::string stacked_side_prefix(const std::array<LessonLook*, 2>& looks, size_t side, bool is_stacked) {
+  return is_stacked && looks[0]->seen.protocol != looks[1]->seen.protocol ? concat(kSideNames[side], ": ") : std::string();
+}
+
 /// What was asked last, and what has become of it.
 const OperationView* asked_last(const LessonLook& look) {
   const OperationView* last = nullptr;
@@ -66,7 +72,8 @@ void waiting_mark(ImVec2 centre, float radius) {
 }
 
 /// The name of the side, and what its client was told: that is what differs first.
-void draw_band(Context& context, const Rect& band, const std::string& name, const LessonLook& look) {
+void draw_band(Context& context, const Rect& band, const std::string& prefix, const std::string& name, const LessonLook& look) {
+  const std::string title = prefix + name;
   const OperationView* operation = asked_last(look);
   const float unit = band.height() / px(52), middle = band.middle().y;
   const SideAnswer answer = operation != nullptr ? answer_of(*operation, look) : SideAnswer{"", "", ink.line2};
@@ -79,9 +86,9 @@ void draw_band(Context& context, const Rect& band, const std::string& name, cons
   const float command = band.width() < px(400) ? 0 : px(78 * unit + 16);
   const float told = operation == nullptr ? 0 : text_width(Font::semibold, word_css, answer.word) + px(word_css * 1.4f + 8) + command;
   const float room = band.width() - px(40 * unit) - told, wished = std::clamp(20 * unit, 15.0f, 20.0f);
-  const float name_css = text_width(Font::semibold, wished, name) <= room ? wished : 13;
-  const float name_end = band.min.x + px(20 * unit) + text_width(Font::semibold, name_css, name);
-  text({band.min.x + px(20 * unit), middle}, Font::semibold, name_css, ink.text, name, room);
+  const float name_css = text_width(Font::semibold, wished, title) <= room ? wished : 13;
+  const float name_end = band.min.x + px(20 * unit) + text_width(Font::semibold, name_css, title);
+  text({band.min.x + px(20 * unit), middle}, Font::semibold, name_css, ink.text, title, room);
   if (operation == nullptr) {
     context.semantics.add("side", SemanticRole::heading, name, "", band);
     return;
@@ -129,7 +136,7 @@ void draw_band(Context& context, const Rect& band, const std::string& name, cons
 /// A side's name in the upper left corner of its cluster: the protocol, its addition, and a line for the client's status.
 class Corner {
  public:
-  Corner(const Rect& area, const SideName& name, bool lecture, const char* prefix)
+  Corner(const Rect& area, const SideName& name, bool lecture, const std::string& prefix)
       : name_(name.whole()), protocol_(prefix + name.title), addition_(name.addition),
         size_(lecture ? 18 : 13), title_size_(lecture ? 23 : 15), line_(px(size_ * 1.3f)), width_(std::round(area.width() * 0.39f)),
         at_{area.min.x + px(12), area.min.y} {
@@ -278,7 +285,7 @@ void draw_sides(Context& context, const SidesLayout& layout, const std::array<Si
     LessonLook& look = *looks[i];
     const SidesLayout::Part& part = layout.parts[i];
     context.semantics.name_side(kSideNames[i]);
-    draw_band(context, part.band, names[i].whole(), look);
+    draw_band(context, part.band, stacked_side_prefix(looks, i, layout.stacked), names[i].whole(), look);
     ClusterStyle style = cluster_style_of(look);
     style.instance = static_cast<int>(i) + 1;
     style.keep_clear = layout.clock;
@@ -300,10 +307,9 @@ bool draw_bare_sides(Context& context, const std::array<Rect, 2>& areas, const s
                      const std::array<LessonLook*, 2>& looks, const Asked* question) {
   const bool lecture = looks[0]->form == LessonForm::lecture;
   const bool with_status = question == nullptr || question->about.has(Topic::clients);
-  // A lesson's text says left and right even where the sides are stacked. Sides with one protocol are called that already.
-  const bool prefixed = areas[0].min.y < areas[1].min.y && looks[0]->seen.protocol != looks[1]->seen.protocol;
-  const std::array<Corner, 2> corners{Corner(areas[0], names[0], lecture, prefixed ? "Left: " : ""),
-                                      Corner(areas[1], names[1], lecture, prefixed ? "Right: " : "")};
+  const bool is_stacked = areas[0].min.y < areas[1].min.y;
+  const std::array<Corner, 2> corners{Corner(areas[0], names[0], lecture, stacked_side_prefix(looks, 0, is_stacked)),
+                                      Corner(areas[1], names[1], lecture, stacked_side_prefix(looks, 1, is_stacked))};
   // Both sides keep the same corner free, so that their servers stand alike.
   const float note = shows_violation(*looks[0]) || shows_violation(*looks[1]) ? px(lecture ? 28 : 19) : 0;
   const float corner_height = std::max(corners[0].rect().height(), corners[1].rect().height()) + note;
