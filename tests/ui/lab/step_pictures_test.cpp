@@ -77,4 +77,29 @@ TEST_CASE("step pictures: a lesson's stacked sides are called left and right") {
   }
 }
 
+TEST_CASE("step pictures: a lecture's reconfiguration fills its room, and keeps its places") {
+  Lab lab;
+  for (const char* label : {"Members", "Add a server", "Lecture mode"}) lab.press(label);
+  std::vector<Rect> first;
+  for (int press = 0; press < 5; ++press) {
+    INFO(lab.headline());
+    std::vector<Rect> places;
+    float left = FLT_MAX, right = 0;
+    for (const LayoutBox& server : drawn_boxes(lab, LayoutBox::Kind::server)) {
+      places.push_back(server.rect);
+      left = std::min(left, server.rect.min.x);
+      right = std::max(right, server.rect.max.x);
+    }
+    CHECK(right - left > 0.6f * drawn_boxes(lab, LayoutBox::Kind::cluster).at(0).rect.width());
+    const LayoutBox title = drawn_words(lab, "Configuration 2").at(0);
+    places.push_back(title.rect);
+    CHECK(title.size >= 14);
+    for (const LayoutBox& entry : drawn_words(lab, "x=1")) CHECK(entry.size >= 14);
+    if (press == 0) first = places;
+    CHECK(places == first);
+    lab.check_layout();
+    press_key(lab, ImGuiKey_PageDown);
+  }
+}
+
 }  // namespace paxoscope::ui::subjects_test

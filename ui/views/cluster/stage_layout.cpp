@@ -54,7 +54,7 @@ class Placer {
   /// Links through facts, and facts on a side where nobody expects them.
   float flaws() const {
     const float crossings = 4.5f * static_cast<float>(layout_.crossings);
-    return crossings + 0.3f * static_cast<float>(unusual_) + 12 * shortage();
+    return crossings + 0.3f * static_cast<float>(unusual_) + 12 * shortage() + 24 * emptiness();
   }
 
  private:
@@ -72,6 +72,22 @@ class Placer {
     float sum = 0;
     for (size_t i = 0; i < count && count > 1; ++i) sum += lack(i, (i + 1) % count) / static_cast<float>(count);
     return count == 4 ? std::max(sum, lack(0, 2)) : sum;
+  }
+
+  /// Returns how far a ring of more than five servers is from filling half of the room. Its links are short in
+  /// any layout, so it would otherwise shrink to a thumbnail between its labels. Dropping the labels to fill the
+  /// room gains nothing.
+  float emptiness() const {
+    constexpr float kThumbnail = 0.25f;
+    if (layout_.nodes.size() <= 5) return 0;
+    if (attempt_.level == FactsLevel::none) return kThumbnail;
+    Rect ring{layout_.nodes[0].centre, layout_.nodes[0].centre};
+    for (const NodePlace& node : layout_.nodes) {
+      ring.min.x = std::min(ring.min.x, node.centre.x);
+      ring.max = {std::max(ring.max.x, node.centre.x), std::max(ring.max.y, node.centre.y)};
+    }
+    ring = grown(ring, layout_.radius);
+    return std::clamp(0.5f - ring.width() * ring.height() / (room_.width() * room_.height()), 0.0f, kThumbnail);
   }
 
   /// Where the polygon stands: its middle, half its width and height, and its lowest corner as a

@@ -15,9 +15,14 @@ namespace paxoscope::ui {
 namespace {
 
 // These are multiples of the text's size.
-constexpr float kTableRowPitch = 2.5f, kTableHeadingPitch = 1.5f, kTableLogPitch = 4.2f,
-                kNarrowTableLogPitch = 3.4f, kMinTableLogPitch = 2.7f, kTableColumnGap = 1;
+constexpr float kTableHeadingPitch = 1.5f, kTableLogPitch = 4.2f, kNarrowTableLogPitch = 3.4f,
+                kMinTableLogPitch = 2.7f, kTableColumnGap = 1;
 constexpr float kMinTableText = 11;
+
+/// The rows of a long table stand closer, which leaves room for larger text.
+float table_row_height(const PictureTable& table, float size) {
+  return px(size * (table.rows.size() > 5 ? 2.15f : 2.5f));
+}
 
 /// Returns the least width of a log's column whose entries show their terms, in device pixels.
 float table_log_pitch(const PictureTable& table, float size) {
@@ -118,7 +123,8 @@ void draw_table_logs(Context& context, const Rect& area, const PictureTable& tab
 
 float picture_table_height(const PictureTable& table, float size) {
   if (table.rows.empty()) return 0;
-  return px(size * kTableHeadingPitch) + px(size * kTableRowPitch) * static_cast<float>(table.rows.size());
+  return px(size * kTableHeadingPitch) +
+         table_row_height(table, size) * static_cast<float>(table.rows.size());
 }
 
 float min_picture_table_width(const PictureTable& table, float size) {
@@ -128,16 +134,18 @@ float min_picture_table_width(const PictureTable& table, float size) {
   return total_of(widths) + px(8);
 }
 
-Rect picture_table_row(const Rect& area, size_t row, float size) {
+Rect picture_table_row(const Rect& area, const PictureTable& table, size_t row, float size) {
   const float y =
-      area.min.y + px(size * kTableHeadingPitch) + px(size * kTableRowPitch) * static_cast<float>(row);
-  return {{area.min.x, y}, {area.max.x, y + px(size * kTableRowPitch)}};
+      area.min.y + px(size * kTableHeadingPitch) + table_row_height(table, size) * static_cast<float>(row);
+  return {{area.min.x, y}, {area.max.x, y + table_row_height(table, size)}};
 }
 
 void draw_picture_table(Context& context, const Rect& area, const PictureTable& table,
                         const Observation& logs, float size, const TableChange& change) {
   if (table.rows.empty()) return;
-  const auto row_rect = [&area, size](size_t row) { return picture_table_row(area, row, size); };
+  const auto row_rect = [&area, &table, size](size_t row) {
+    return picture_table_row(area, table, row, size);
+  };
   const float top = row_rect(0).min.y, row_height = row_rect(0).height();
   const float margin = px(phone() ? 4 : 8);
   const std::vector<float> widths = fit_table_columns(table, area.width() - margin, size);
@@ -185,7 +193,7 @@ void describe_picture_table(Context& context, std::string_view key, const Rect& 
         append_item(changes, "; ", name, ", ", heading, ": was ", old->empty() ? "empty" : plain_text(*old));
     }
     context.semantics.add(concat(key, " ", row), SemanticRole::text, "Row " + name, values,
-                          picture_table_row(area, row, size));
+                          picture_table_row(area, table, row, size));
   }
   if (!changes.empty())
     context.semantics.add(concat(key, " changes"), SemanticRole::text, "Changed in this step", changes, area);

@@ -27,6 +27,6 @@ void draw_picture_table(Context& context, const Rect& area, const PictureTable& 
 /// changed.
 void describe_picture_table(Context& context, std::string_view key, const Rect& area,
                             const PictureTable& table, float size, const TableChange& change = {});
-Rect picture_table_row(const Rect& area, size_t row, float size);
+Rect picture_table_row(const Rect& area, const PictureTable& table, size_t row, float size);
 
 }  // namespace paxoscope::ui

@@ -34,9 +34,9 @@ class PictureStack {
       if (context_ != nullptr)
         draw_shadow_log(*context_, rect, picture_.shadow, size_, &before_.shadow, share_);
     }
-    add_table("summary row", picture_.summary, before_.summary);
+    add_table("summary row", picture_.summary, before_.summary, summary_size());
     for (const LogMigration& migration : picture_.migrations) add_migration(migration);
-    add_table("server row", picture_.servers, before_.servers);
+    add_table("server row", picture_.servers, before_.servers, size_);
     return height();
   }
 
@@ -52,19 +52,32 @@ class PictureStack {
  private:
   [[nodiscard]] float gap() const { return px(size_ * 0.55f); }
   [[nodiscard]] float height() const { return std::max(y_ - area_.min.y - gap(), 0.0f); }
+  /// A summary above other rows takes its size from the width. So it keeps its columns and its place while
+  /// those rows change from step to step.
+  [[nodiscard]] float summary_size() const {
+    if (picture_.servers.rows.empty() && picture_.migrations.empty()) return size_;
+    ServerSet members = 0;
+    for (const PictureTable::Row& row : picture_.summary.rows)
+      for (const PictureLine& cell : row.cells)
+        for (const PictureSpan& span : cell) members |= span.servers;
+    // Each member has a badge and a part of a meter. This is a multiple of the text's size.
+    const float needed_width = 30 + 3 * static_cast<float>(count_of(members));
+    const float usual = phone() ? kMinPictureText : 14;
+    return std::min(size_, std::max(usual, std::floor(area_.width() / px(needed_width))));
+  }
   Rect take(float height) {
     const Rect rect{{area_.min.x, y_}, {area_.max.x, y_ + height}};
     y_ += height + gap();
     return rect;
   }
 
-  void add_table(const char* key, const PictureTable& table, const PictureTable& before) {
+  void add_table(const char* key, const PictureTable& table, const PictureTable& before, float size) {
     if (table.rows.empty()) return;
-    const Rect rect = take(picture_table_height(table, size_));
+    const Rect rect = take(picture_table_height(table, size));
     if (context_ == nullptr) return;
     const TableChange change{&before, &before_.logs, share_};
-    draw_picture_table(*context_, rect, table, picture_.logs, size_, change);
-    describe_picture_table(*context_, key, rect, table, size_, change);
+    draw_picture_table(*context_, rect, table, picture_.logs, size, change);
+    describe_picture_table(*context_, key, rect, table, size, change);
   }
 
   void add_migration(const LogMigration& migration) {
@@ -137,9 +150,10 @@ float subject_picture_height(float width, const SubjectPicture& picture, float s
 
 float fitting_picture_size(const SubjectPicture& picture, const Rect& room, float whole_height,
                            float reserve) {
-  // A summary has many columns, and leaves some out if its text is too large.
-  float size = phone() ? 14 : picture.summary.rows.empty() ? 20 : 16;
-  while (size > kMinPictureText &&
+  // The summary counts the quorums, so no step adds a line under the rows that follow it.
+  const bool has_summary = !picture.summary.rows.empty();
+  float size = phone() ? 14 : has_summary ? 18 : 20;
+  while (!has_summary && size > kMinPictureText &&
          PictureStack(nullptr, room, picture, size).add_rows() > whole_height - reserve)
     --size;
   while (size > kMinPictureText && subject_picture_height(room.width(), picture, size) > room.height())

@@ -51,7 +51,7 @@ class ElectionLayout {
     draw_picture_table(context, area_, table_, seen_, size_);
     for (size_t i = 0; i < table_.rows.size(); ++i) {
       const ServerView& server = *server_of(seen_, table_.rows[i].server);
-      const Rect row = picture_table_row(area_, i, size_);
+      const Rect row = picture_table_row(area_, table_, i, size_);
       const std::string key = concat("election ", server.id),
                         name = "Election at " + server_name(seen_, server.id);
       if (explained_ == nullptr)
