@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/story/demonstrations.h"
 #include "base/text.h"
 #include "lesson/play.h"
 #include "scenarios/builtin.h"
@@ -184,11 +185,41 @@ TEST_CASE("strip: a deposed leader's entry gets no bar from a snapshot that cove
   CHECK(slides->described(now).caption == "`x=1` is on 1 of 5 servers, and is not committed.");
 }
 
-TEST_CASE("strip: a comparison's narration is left out, because the strip shows one side") {
+TEST_CASE("strip: a lesson's comparison shows both sides, under the names that its narration uses") {
   Shown shown("paxos-figure-8", 0, 1440);
   const std::string svg = required(prepared(shown)->still_svg(SlideKind::strip, {}));
-  CHECK_FALSE(says(svg, "Raft"));
-  CHECK(says(svg, "x=2 is on 2 of 5 servers, and is not decided."));
+  for (const char* name : {"Left: Multi-Paxos", "Right: Raft"}) CHECK(has_text(svg, name));
+  CHECK(says(svg, "becomes leader"));
+}
+
+TEST_CASE("strip: a comparison's figures show the steps that decide it, wherever the user stands") {
+  Shown shown("compare-quorum-loss", 0, 1440);
+  SUBCASE("at the start") {}
+  SUBCASE("at the end") {
+    shown.to(3'000'000);
+  }
+  const auto slides = prepared(shown);
+  REQUIRE(slides->rename_servers("S1").has_value());
+  const std::string svg = required(slides->still_svg(SlideKind::strip, {}));
+  for (const char* name : {"OmniPaxos", "Raft + PreVote"}) CHECK(has_text(svg, name));
+  for (const std::string_view words : {"(a) Cut every link that avoids S1", "Raft + PreVote: S4 gets too few",
+                                       "OmniPaxos: S1 takes over", "(d) How it ends"})
+    CHECK_MESSAGE(says(svg, words), words, " is not in ", words_of(svg));
+  const std::string diagram = required(slides->still_svg(SlideKind::diagram, {}));
+  for (const char* words : {"Left side: OmniPaxos", "Prepare", "Promise"}) CHECK(says(diagram, words));
+}
+
+TEST_CASE("strip: every ready-made comparison has a strip of both sides") {
+  for (const ReadyMadeComparison& comparison : ready_made_comparisons()) {
+    CAPTURE(std::string(comparison.id));
+    Shown shown(comparison.id, 0, 1440);
+    const auto slides = prepared(shown);
+    const std::vector<StripMoment> moments = slides->moments().suggestion();
+    CHECK(moments.size() >= 3);
+    for (const StripMoment& moment : moments) CHECK(slides->moments().observe_right(moment).has_value());
+    const std::string svg = required(slides->still_svg(SlideKind::strip, {}));
+    CHECK(says(svg, "How it ends"));
+  }
 }
 
 TEST_CASE("strip: a moment keeps its fingerprint when its branch moves up the list") {

@@ -7,6 +7,7 @@
 #include "base/json_writer.h"
 #include "base/text.h"
 #include "engine/file/server_marks.h"
+#include "ui/app/slides/comparison_moments.h"
 #include "ui/app/slides/metrics_slide.h"
 #include "ui/app/slides/strip_slide.h"
 #include "ui/chrome/lms_package.h"
@@ -54,8 +55,14 @@ Result<std::unique_ptr<SlideExport>> SlideExport::create(App& app) {
     slides->view_ = lab.context_for(frame, animating).timeline_view;
     slides->hidden_kinds_ = slides->hidden_ = lab.hidden_messages();
   }
+  uint64_t suggested = slides->seen_.event.number;
+  // A comparison in the lab is about its outcome, which the latest messages do not explain.
+  if (slides->is_comparison_ && !app.lesson_screen().in_front()) {
+    suggested = decisive_event(*slides->run_).value_or(suggested);
+    if (suggested > frame.timeline.last_event) slides->run_->seek(suggested);
+  }
   slides->last_event_ = frame.timeline.last_event;
-  slides->suggested_events_ = legible_events(frame, slides->view_, slides->seen_.event.number);
+  slides->suggested_events_ = legible_events(frame, slides->view_, suggested);
   return slides;
 }
 
@@ -68,6 +75,7 @@ Result<void> SlideExport::copy_run(const Run& run) {
   if (auto loaded = run_->load_journal(run.journal()); !loaded) return loaded;
   run_->seek(std::max(run.timeline().last_event, run.event() + kSlideEventsAhead));
   scenario_ = run.scenario();
+  is_comparison_ = run.beside() != nullptr;
   seen_ = run.observe({1, 1});
   names_ = run_->names();
   for (const ServerView& server : run_->observe({1, 1}).servers) servers_ += is_twin(server.id) ? 0 : 1;
@@ -180,7 +188,12 @@ Animation SlideExport::plan_diagram(SlideRange events) {
     hidden_kinds_ = suggested_hidden_kinds(frame(), events);
   }
   kinds_ = diagram_kinds(frame(), view_, events);
-  return still(diagram_slide(frame(), view_, events));
+  Slide slide = diagram_slide(frame(), view_, events);
+  if (is_comparison_) {
+    slide.caption.insert(0, "Left side: ");
+    slide.caption_lines = 2;
+  }
+  return still(std::move(slide));
 }
 
 Result<Animation> SlideExport::plan_plots(SlideKind kind) const {

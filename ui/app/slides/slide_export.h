@@ -83,6 +83,7 @@ class SlideExport {
   bool user_chose_kinds_ = false;
   std::vector<std::string> names_;
   size_t servers_ = 0;
+  bool is_comparison_ = false;
   std::optional<StripMoments> moments_;
   std::vector<StripMoment> strip_;
   std::vector<LessonStep> no_steps_;

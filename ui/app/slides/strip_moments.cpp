@@ -13,6 +13,7 @@
 #include "engine/run/properties/log_conflicts.h"
 #include "kinds/kinds.h"
 #include "lesson/play.h"
+#include "ui/app/slides/comparison_moments.h"
 #include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/logs/log_view.h"
 #include "view/difference.h"
@@ -100,13 +101,37 @@ std::string marked_branch_name(const Branch& branch, const std::vector<JournalEn
   return describe_action(first, marking_names());
 }
 
+RightSide right_side_of(const Run& run) {
+  if (run.beside() == nullptr) return {kNobody};
+  const RunOptions& options = run.beside()->options();
+  return {options.protocol, options.switches_off, options.seed};
+}
+
+Observation observe_for_strip(const Run& run, const std::vector<std::string>& names) {
+  Observation seen = run.observe({1, kMaxStripEntries}, names);
+  if (const LogIndex longest = longest_log(seen); longest > kMaxStripEntries)
+    seen = run.observe({longest - kMaxStripEntries + 1, kMaxStripEntries}, names);
+  for (ServerView& server : seen.servers)
+    for (LogCell& cell : server.cells)
+      // Where entries have phases, each server's own phase is what matters.
+      if (cell.state == CellState::accepted && cell.phase == AgreementPhase::none &&
+          (is_decided(server, cell) || is_committed_anywhere(seen, cell)))
+        cell.state = CellState::decided;
+  return seen;
+}
+
 }  // namespace
 
 StripMoments::StripMoments(const Run& run, const Scenario& script, const RunOptions& options,
-                           bool looks_ahead) {
+                           bool looks_ahead)
+    : looks_ahead_(looks_ahead) {
   const auto is_narrated = [](const ScenarioStep& step) { return !step.title.empty(); };
   has_script_ = looks_ahead && std::any_of(script.steps.begin(), script.steps.end(), is_narrated);
-  if (has_script_) branches_.push_back({script.lesson ? "The lesson" : "The script", script, options});
+  if (has_script_) {
+    branches_.push_back({script.lesson ? "The lesson" : "The script", script, options});
+    // A lesson may be showing another run than its script's, such as that of its opening.
+    branches_[0].right = &script == &run.scenario() ? right_side_of(run) : options.right;
+  }
   const Branches& all = run.branches();
   for (size_t i = 0; i < all.size(); ++i) {
     const Branch& branch = all[i];
@@ -140,6 +165,7 @@ StripMoments::StripMoments(const Run& run, const Scenario& script, const RunOpti
 void StripMoments::add_branch(std::string name, const Run& run) {
   branches_.push_back(
       {std::move(name), run.scenario(), run.options(), run.journal(), 0, run.timeline().last_event});
+  branches_.back().right = right_side_of(run);
 }
 
 void StripMoments::add_choice(uint64_t event, std::string label, Merit merit) {
@@ -167,12 +193,26 @@ void StripMoments::list_steps(Run& run) {
   }
 }
 
-void StripMoments::list_notable_events(const Run& run) {
+/// Lists the steps that matter in a comparison. Returns whether there are enough of them for a strip.
+bool StripMoments::list_story_steps(Run& run) {
+  Source& source = branches_[listed_];
+  const size_t before = choices_.size();
+  for (const ComparisonMoment& moment : comparison_moments(run)) {
+    if (moment.event <= source.first_event || (!looks_ahead_ && moment.event > source.last_event)) continue;
+    source.last_event = std::max(source.last_event, moment.event);
+    choices_.push_back(
+        {{listed_, moment.event, moment.heading, moment.caption}, moment.heading, Merit::essential});
+  }
+  run.seek(source.last_event);
+  return choices_.size() > before + 1;
+}
+
+void StripMoments::list_notable_events(const Run& run, bool may_suggest) {
   const Source& source = branches_[listed_];
   const Timeline& timeline = run.timeline();
-  const bool suggests = !has_script_ || (listed_ != solution_ && !source.journal.empty());
+  const bool suggests = may_suggest && (!has_script_ || (listed_ != solution_ && !source.journal.empty()));
   const Merit outline = suggests ? Merit::outline : Merit::none;
-  const Merit filler = has_script_ ? Merit::none : Merit::filler;
+  const Merit filler = has_script_ || !may_suggest ? Merit::none : Merit::filler;
   const size_t limit = choices_.size() + kMaxNotableEvents;
   const Merit ending = suggests ? Merit::essential : Merit::none;
   if (listed_ == current_.branch) add_choice(current_.event, "The current moment", outline);
@@ -220,7 +260,8 @@ bool StripMoments::prepare() {
   const bool is_script = has_script_ && listed_ == 0;
   const auto first = static_cast<std::ptrdiff_t>(choices_.size());
   if (is_script) list_steps(run);
-  list_notable_events(run);
+  const bool has_story = !has_script_ && run.beside() != nullptr && list_story_steps(run);
+  list_notable_events(run, !has_story);
   const Observation end = run.observe({1, 1});
   needs_room_ |= longest_log(end) > kMaxNarrowLog || kind_of(end).state_table != nullptr;
   if (listed_ == solution_) {
@@ -276,7 +317,7 @@ Run& StripMoments::run_at(size_t branch, uint64_t event) {
   if (!source.run) {
     mark_bare_servers(source.scenario);  // The slide may name servers that the scenario does not.
     RunOptions options = source.options;
-    options.right = RightSide{kNobody};
+    options.right = source.right;
     auto run = Run::create(source.scenario, options);
     PAXO_ASSERT(run.has_value());
     source.run = std::move(*run);
@@ -296,17 +337,14 @@ void StripMoments::keep_only(const std::vector<StripMoment>& moments) {
 
 Observation StripMoments::observe(const StripMoment& moment, const std::vector<std::string>& names) {
   PAXO_ASSERT(has(moment));
-  const Run& run = run_at(moment.branch, moment.event);
-  Observation seen = run.observe({1, kMaxStripEntries}, names);
-  if (const LogIndex longest = longest_log(seen); longest > kMaxStripEntries)
-    seen = run.observe({longest - kMaxStripEntries + 1, kMaxStripEntries}, names);
-  for (ServerView& server : seen.servers)
-    for (LogCell& cell : server.cells)
-      // Where entries have phases, each server's own phase is what matters.
-      if (cell.state == CellState::accepted && cell.phase == AgreementPhase::none &&
-          (is_decided(server, cell) || is_committed_anywhere(seen, cell)))
-        cell.state = CellState::decided;
-  return seen;
+  return observe_for_strip(run_at(moment.branch, moment.event), names);
+}
+
+std::optional<Observation> StripMoments::observe_right(const StripMoment& moment,
+                                                       const std::vector<std::string>& names) {
+  PAXO_ASSERT(has(moment));
+  const Run* right = run_at(moment.branch, moment.event).beside();
+  return right != nullptr ? std::optional(observe_for_strip(*right, names)) : std::nullopt;
 }
 
 uint64_t StripMoments::fingerprint(const StripMoment& moment) {
@@ -318,12 +356,18 @@ uint64_t StripMoments::fingerprint(const StripMoment& moment) {
 }
 
 StripMoment StripMoments::described(StripMoment moment) {
-  // A comparison's narration is about both sides, and a strip shows only the left one.
   for (const Choice& choice : choices_)
-    if (choice.moment.branch == moment.branch && choice.moment.event == moment.event &&
-        !branches_[moment.branch].scenario.right)
-      moment = choice.moment;
+    if (choice.moment.branch == moment.branch && choice.moment.event == moment.event) moment = choice.moment;
   const Observation seen = observe(moment);
+  if (const std::optional<Observation> right = observe_right(moment)) {
+    const auto names = figure_side_names(run_at(moment.branch, moment.event));
+    if (moment.caption.empty())
+      for (const size_t side : {0U, 1U})
+        if (const std::string state = state_caption(side == 0 ? seen : *right); !state.empty())
+          append_item(moment.caption, " ", names[side], ": ", state);
+    if (moment.heading.empty()) moment.heading = concat("At ", time_label(seen.time_us));
+    return moment;
+  }
   if (moment.caption.empty()) moment.caption = state_caption(seen);
   if (!moment.heading.empty()) return moment;
   const ServerView* leader = nullptr;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -38,8 +39,9 @@ class StripMoments {
     std::vector<JournalEntry> journal = {};
     uint64_t first_event = 0;  ///< Earlier events belong to another branch.
     uint64_t last_event = 0;
-    size_t parent = SIZE_MAX;            ///< The branch that it leaves after `first_event`, if that is known.
-    std::unique_ptr<Run> run = nullptr;  ///< Exists only while it is needed, because a run can be large.
+    size_t parent = SIZE_MAX;  ///< The branch that it leaves after `first_event`, if that is known.
+    std::optional<RightSide> right = {};  ///< As in RunOptions.
+    std::unique_ptr<Run> run = nullptr;   ///< Exists only while it is needed, because a run can be large.
   };
 
   /// `script` and `options` are those of the open lesson, or else of `run`. Without `looks_ahead`, there are
@@ -65,6 +67,9 @@ class StripMoments {
   void keep_only(const std::vector<StripMoment>& moments);
   /// Returns a moment's observation, in which every copy of a committed entry has CellState::decided.
   Observation observe(const StripMoment& moment, const std::vector<std::string>& names = {});
+  /// Does the same for the right side of a comparison, at the same time. Other runs have none.
+  std::optional<Observation> observe_right(const StripMoment& moment,
+                                           const std::vector<std::string>& names = {});
   /// Identifies a moment's state and rules. Unlike its branch's position, this outlasts new and deleted
   /// branches.
   uint64_t fingerprint(const StripMoment& moment);
@@ -75,12 +80,14 @@ class StripMoments {
   void add_branch(std::string name, const Run& run);
   void add_choice(uint64_t event, std::string label, Merit merit);
   void list_steps(Run& run);
-  void list_notable_events(const Run& run);
+  bool list_story_steps(Run& run);
+  void list_notable_events(const Run& run, bool may_suggest);
   void add_solution();
 
   std::vector<Source> branches_;
   std::vector<Choice> choices_;
-  size_t listed_ = 0;        ///< The number of branches whose choices are known.
+  size_t listed_ = 0;  ///< The number of branches whose choices are known.
+  bool looks_ahead_;
   bool has_script_ = false;  ///< Branch 0 is the script as it is written.
   bool needs_room_ = false;  ///< The logs are long, or there is a state table.
   size_t solution_ = SIZE_MAX;

@@ -7,6 +7,7 @@
 #include "engine/run/properties/log_ballots.h"
 #include "engine/run/properties/log_conflicts.h"
 #include "kinds/kinds.h"
+#include "ui/app/slides/comparison_moments.h"
 #include "ui/kit/svg/svg_canvas.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/look.h"
@@ -19,27 +20,37 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr float kStripWidth = 1600, kStripMargin = 40, kStripGap = 30, kStripTextSize = 18;
-constexpr float kStripHeadWidth = 74, kStripCellGap = 6, kStripIndexRow = 30, kStripTableWidth = 430;
+constexpr float kStripHeadWidth = 74, kStripCellGap = 6, kStripIndexRow = 30, kStripNameRow = 46,
+                kStripTableWidth = 430;
 /// A column that shows only terms can be narrower than one that also shows commands.
 constexpr float kMinTermPitch = 34, kMinBallotPitch = 42, kMinCommandPitch = 52, kMaxStripPitch = 110;
 
 struct StripPanel {
   StripMoment moment;
   Observation seen;
+  size_t position = 0;                 ///< Its moment's place in the strip.
   std::vector<LogIndex> columns = {};  ///< 0 stands for the indexes that are left out between two others.
   size_t parent = SIZE_MAX;            ///< The latest other panel from which this one continues.
   bool begins_endings = false;         ///< It is the first of several that continue from one panel.
 };
 
+/// The panels of a run, or of one side of a comparison.
 struct Strip {
-  std::vector<StripPanel> panels;
-  Timeline colours;  ///< Has only the ballots of all branches, so that each keeps its colour.
-  std::string note;
+  size_t moments = 0;
+  std::string side_name = {};
+  std::vector<StripPanel> panels = {};
+  Timeline colours = {};  ///< Has only the ballots of all branches, so that each keeps its colour.
+  std::string note = {};
   float width = kStripWidth;
 
   /// Returns the distance from one panel to the next, in CSS pixels.
   [[nodiscard]] float panel_pitch() const {
-    return std::floor((width - 2 * kStripMargin + kStripGap) / static_cast<float>(panels.size()));
+    return std::floor((width - 2 * kStripMargin + kStripGap) / static_cast<float>(moments));
+  }
+  void add_panel(StripPanel panel, const Run& run) {
+    panels.push_back(std::move(panel));
+    for (const Epoch& epoch : run.timeline().epochs)
+      if (colours.slot_of(epoch) < 0) colours.epochs.push_back(epoch);
   }
   /// A panel has room for the accepted ballot alone, in front of a log that has one.
   [[nodiscard]] BallotColumns ballots() const {
@@ -139,6 +150,15 @@ void add_lineage_note(Strip& strip) {
   }
   if (const size_t comma = roots.rfind(','); comma != std::string::npos)
     strip.note += concat(" ", roots.replace(comma, 1, " and"), " do not follow from each other.");
+}
+
+/// A lesson's captions say left and right, although the sides are stacked here.
+void name_strip_sides(const Run& run, Strip& left, Strip& right) {
+  const auto names = figure_side_names(run);
+  const bool needs_place =
+      run.scenario().lesson && run.options().protocol != run.beside()->options().protocol;
+  left.side_name = concat(needs_place ? "Left: " : "", names[0]);
+  right.side_name = concat(needs_place ? "Right: " : "", names[1]);
 }
 
 /// Draws a server's disc, which has its term's colour only if it leads, and its crown.
@@ -270,7 +290,33 @@ float draw_strip_foot(const Context& context, const Strip& strip, SymbolSet symb
   return row.max.y;
 }
 
-std::string strip_svg(const Strip& strip, const std::string& title, const SlideStyle& style) {
+/// Draws one side's panels in a row below `top`, under its name if it has one. Returns where they end.
+float draw_strip_row(DetachedState& detached, const Frame& first, const Strip& strip, float top,
+                     SymbolSet& symbols) {
+  if (!strip.side_name.empty()) {
+    text({px(kStripMargin), top + px(22)}, Font::semibold, 24, ink.accent, strip.side_name);
+    top += px(kStripNameRow);
+  }
+  float bottom = top;
+  for (const StripPanel& panel : strip.panels) {
+    const float x = px(kStripMargin + strip.panel_pitch() * static_cast<float>(panel.position));
+    const Frame frame = first.with(panel.seen, strip.colours);
+    Context context = detached.context(frame);
+    if (has_state_table(panel.seen)) {
+      const Rect area{{x - px(16), top},
+                      {x + px(kStripTableWidth - 16), top + state_table_height(panel.seen)}};
+      draw_state_table(context, area);
+      bottom = std::max(bottom, area.max.y);
+    } else {
+      bottom = std::max(bottom, draw_strip_logs(context, strip, panel, {x, top}, symbols));
+    }
+  }
+  return bottom;
+}
+
+/// `right` has the panels of a comparison's right side, which stand under those of `strip`.
+std::string strip_svg(const Strip& strip, const Strip& right, const std::string& title,
+                      const SlideStyle& style) {
   const SlideEnvironment environment(style.theme);
   SvgCanvas svg;
   const CanvasRedirect redirect(svg);
@@ -286,26 +332,20 @@ std::string strip_svg(const Strip& strip, const std::string& title, const SlideS
          ink.text, title, room);
   SymbolSet symbols;
   std::string description;
-  float x = px(kStripMargin), bottom = top;
-  for (const StripPanel& panel : strip.panels) {
-    const Frame frame = first.with(panel.seen, strip.colours);
-    Context context = detached.context(frame);
-    if (has_state_table(panel.seen)) {
-      const Rect area{{x - px(16), top},
-                      {x + px(kStripTableWidth - 16), top + state_table_height(panel.seen)}};
-      draw_state_table(context, area);
-      bottom = std::max(bottom, area.max.y);
-    } else {
-      bottom = std::max(bottom, draw_strip_logs(context, strip, panel, {x, top}, symbols));
-    }
+  for (const StripPanel& panel : strip.panels)
     append_item(description, " ", spoken(panel.moment.heading), ": ", spoken(panel.moment.caption));
-    x += px(strip.panel_pitch());
-  }
+  const float middle = draw_strip_row(detached, first, strip, top, symbols);
+  float bottom = draw_strip_row(detached, first, right, middle, symbols);
   bottom = draw_strip_texts(strip, bottom + px(14), style.captions);
   for (size_t i = 1; i < strip.panels.size(); ++i) {
     const bool strong = strip.panels[i].begins_endings;
-    x = px(kStripMargin + strip.panel_pitch() * static_cast<float>(i) - 16);
-    canvas().AddLine({x, top}, {x, bottom}, strong ? ink.text2 : ink.line, px(1.5f));
+    const float x = px(kStripMargin + strip.panel_pitch() * static_cast<float>(i) - 16);
+    // The lines leave room for the sides' names.
+    const auto divide = [&](float from, float to) {
+      canvas().AddLine({x, from}, {x, to}, strong ? ink.text2 : ink.line, px(1.5f));
+    };
+    if (!right.panels.empty()) divide(top + px(kStripNameRow), middle);
+    divide(right.panels.empty() ? top : middle + px(kStripNameRow), bottom);
   }
   bottom = draw_strip_foot(detached.context(first), strip, symbols, bottom + px(20));
   return svg.document({{0, 0}, {px(strip.width), bottom + px(18)}}, ink.bg0, title, description);
@@ -318,40 +358,48 @@ Result<Animation> plan_strip(StripMoments& source, const std::vector<StripMoment
   if (moments.empty() || moments.size() > kMaxStripMoments)
     return fail(concat("Choose from 1 to ", kMaxStripMoments, " moments."));
   source.keep_only(moments);
-  Strip strip;
+  Strip strip{moments.size()}, right{moments.size()};
   Animation figure{{Shot{}}, nullptr};
   std::string protocol;
   for (const StripMoment& moment : moments) {
     if (!source.has(moment)) return fail(concat("The run does not reach event ", moment.event, "."));
-    strip.panels.push_back({moment, source.observe(moment, names)});
-    const Observation& seen = strip.panels.back().seen;
     const Run& run = source.run_at(moment.branch, moment.event);
-    for (const Epoch& epoch : run.timeline().epochs)
-      if (strip.colours.slot_of(epoch) < 0) strip.colours.epochs.push_back(epoch);
+    const size_t position = strip.panels.size();
+    strip.add_panel({moment, source.observe(moment, names), position}, run);
+    const Observation& seen = strip.panels.back().seen;
+    if (std::optional<Observation> other = source.observe_right(moment, names);
+        other && (other->has_log || has_state_table(*other))) {
+      right.add_panel({moment, std::move(*other), position}, *run.beside());
+      if (right.side_name.empty()) name_strip_sides(run, strip, right);
+    }
     const std::vector<LessonStep> no_steps;
     Frame frame{{run.scenario(), no_steps}, seen, run.timeline()};
     frame.run = &run;
     if (const std::string own = protocol_on_slide(frame); protocol.empty()) {
       protocol = own;
       figure.title = figure_title(frame);
-      strip.note =
-          concat(protocol, ", ", seen.servers.size(), seen.servers.size() == 1 ? " server." : " servers.");
+      strip.note = concat(right.panels.empty() ? protocol + ", " : "Each side has ", seen.servers.size(),
+                          seen.servers.size() == 1 ? " server." : " servers.");
     } else if (own != protocol) {
       strip.note += concat(" ", panel_letter(strip.panels.size() - 1), " is ", own, ".");
     }
   }
   const Observation& seen = strip.panels.front().seen;
-  if (has_state_table(seen))
-    strip.width = 2 * kStripMargin - kStripGap + kStripTableWidth * static_cast<float>(moments.size());
-  else if (!seen.has_log)
+  if (!has_state_table(seen) && !seen.has_log)
     return fail("This protocol has no log, so it has no strip. Choose the space-time diagram instead.");
-  else if (choose_strip_columns(strip))
-    strip.note += " Some indexes are left out.";
+  if (has_state_table(seen) || (!right.panels.empty() && has_state_table(right.panels.front().seen)))
+    right.width = strip.width =
+        2 * kStripMargin - kStripGap + kStripTableWidth * static_cast<float>(moments.size());
+  bool omits_indexes = false;
+  for (Strip* side : {&strip, &right})
+    if (!side->panels.empty() && !has_state_table(side->panels.front().seen))
+      omits_indexes |= choose_strip_columns(*side);
+  if (omits_indexes) strip.note += " Some indexes are left out.";
   link_strip_panels(strip, source);
   add_lineage_note(strip);
-  figure.draw = [strip = std::move(strip), title = figure.title](const Shot& /*shot*/,
-                                                                 const SlideStyle& style) {
-    return strip_svg(strip, style.title.value_or(title), style);
+  figure.draw = [strip = std::move(strip), right = std::move(right), title = figure.title](
+                    const Shot& /*shot*/, const SlideStyle& style) {
+    return strip_svg(strip, right, style.title.value_or(title), style);
   };
   return figure;
 }
