@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "engine/file/bare_letters.h"
 #include "ui/kit/view.h"
-#include "ui/views/tools/algorithm/code_listing.h"
+#include "ui/screens/player/side_names.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -46,7 +46,7 @@ const StoryStep* decisive_step(const Story& story) {
 class MomentWriter {
  public:
   MomentWriter(Run& run, const Story& left, const Story& right)
-      : run_(run), stories_{&left, &right}, names_(figure_side_names(run)) {}
+      : run_(run), stories_{&left, &right}, names_(names_of_sides(run)) {}
 
   /// A request's headline says what the left side does with it, so it gets that side's name.
   void add_action(const StoryStep& step) {
@@ -115,17 +115,6 @@ class MomentWriter {
 };
 
 }  // namespace
-
-std::array<std::string, 2> figure_side_names(const Run& run) {
-  const auto name_of = [](const Run& side, const Run& other) {
-    std::string name = short_protocol_name(side.options().protocol);
-    if (const std::string off = disabled_rule_name(&side); !off.empty()) name += ", without " + off;
-    if (side.options().seed != other.options().seed) name += concat(", seed ", side.options().seed);
-    return name;
-  };
-  const std::string left = name_of(run, *run.beside()), right = name_of(*run.beside(), run);
-  return left != right ? std::array{left, right} : std::array{left + ", left", right + ", right"};
-}
 
 std::vector<ComparisonMoment> comparison_moments(Run& run) {
   const std::optional<Story> left = complete_story(run), right = complete_story(*run.beside());

@@ -17,9 +17,6 @@ struct ComparisonMoment {
   std::string caption;
 };
 
-/// Returns what a figure calls the sides: their protocols, and whatever else tells them apart.
-std::array<std::string, 2> figure_side_names(const Run& run);
-
 /// Returns the first fault or user action, the step that decides each side's outcome, the latest later action
 /// and the end, in the order of their events. The result is empty if a side has no story, or nothing happens.
 /// It moves `run`, which must have a right side.

@@ -14,6 +14,7 @@
 #include "kinds/kinds.h"
 #include "lesson/play.h"
 #include "ui/app/slides/comparison_moments.h"
+#include "ui/screens/player/side_names.h"
 #include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/logs/log_view.h"
 #include "view/difference.h"
@@ -360,7 +361,7 @@ StripMoment StripMoments::described(StripMoment moment) {
     if (choice.moment.branch == moment.branch && choice.moment.event == moment.event) moment = choice.moment;
   const Observation seen = observe(moment);
   if (const std::optional<Observation> right = observe_right(moment)) {
-    const auto names = figure_side_names(run_at(moment.branch, moment.event));
+    const auto names = names_of_sides(run_at(moment.branch, moment.event));
     if (moment.caption.empty())
       for (const size_t side : {0U, 1U})
         if (const std::string state = state_caption(side == 0 ? seen : *right); !state.empty())

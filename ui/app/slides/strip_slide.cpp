@@ -11,6 +11,7 @@
 #include "ui/kit/svg/svg_canvas.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/look.h"
+#include "ui/screens/player/side_names.h"
 #include "ui/views/figures/figure.h"
 #include "ui/views/logs/byzantine_marks.h"
 #include "ui/views/logs/state_table/state_table.h"
@@ -154,7 +155,7 @@ void add_lineage_note(Strip& strip) {
 
 /// A lesson's captions say left and right, although the sides are stacked here.
 void name_strip_sides(const Run& run, Strip& left, Strip& right) {
-  const auto names = figure_side_names(run);
+  const auto names = names_of_sides(run);
   const bool needs_place =
       run.scenario().lesson && run.options().protocol != run.beside()->options().protocol;
   left.side_name = concat(needs_place ? "Left: " : "", names[0]);
