@@ -37,7 +37,7 @@ TEST_CASE("step pictures: a low-water mark beyond the columns is pointed to, wit
     for (int value = 3; value <= 8; ++value) act_in(lab, concat("propose A z=", value));
     lab.app.show_lab_view(Subject::futures);
     lab.settle();
-    const std::string mark = lab.beginning("Low-water mark");
+    const std::string mark = lab.beginning("A's low-water mark");
     CHECK(lab.value(mark).ends_with(", outside the entries shown"));
     CHECK(drawn_words(lab, mark).empty());
     CHECK(drawn_words(lab, mark + ", before index 2").size() == 1);

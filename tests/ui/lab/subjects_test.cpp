@@ -142,7 +142,7 @@ TEST_CASE("subjects: Futures shows an entry outside the log, in it, pushed out a
 TEST_CASE("subjects: the low-water mark and the clean-up are steps") {
   Lab lab;
   for (const char* label : {"Clean up the shadow log", "Next"}) lab.press(label);
-  CHECK(lab.value("Low-water mark 3, not decided here") == "before index 3");
+  CHECK(lab.value("A's low-water mark 3, not decided here") == "before index 3");
   CHECK(lab.says("y=2, decided, shadow entry A#2"));
   for (int press = 0; press < 2; ++press) lab.press("Next");
   CHECK(lab.headline() == "A, B, C, D and E have cleaned up A's shadow entries with counters below 3.");

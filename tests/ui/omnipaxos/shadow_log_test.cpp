@@ -184,7 +184,7 @@ TEST_CASE("the clean-up lesson ends with the mark that has released the shadow e
   shown.app.open(required(Run::create(shown.app.run()->scenario(), {})));
   REQUIRE(shown.app.lesson_screen().go_to(5));
   shown.settle();
-  CHECK(shown.value("Low-water mark 3") == "before index 3");
+  CHECK(shown.value("B's low-water mark 3") == "before index 3");
 }
 
 TEST_CASE("the election view says what each server heard and elected") {

@@ -7,7 +7,6 @@
 #include "engine/run/properties/log_ballots.h"
 #include "engine/run/properties/log_conflicts.h"
 #include "kinds/kinds.h"
-#include "ui/app/slides/comparison_moments.h"
 #include "ui/kit/svg/svg_canvas.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/look.h"

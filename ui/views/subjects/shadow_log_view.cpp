@@ -179,8 +179,9 @@ class ShadowLogPainter {
            small_size(), ink.text2, kPushedOut);
   }
 
-  [[nodiscard]] static std::string mark_words(const ShadowPicture& picture) {
-    return concat("Low-water mark ", picture.mark, picture.is_mark_decided ? "" : ", not decided here");
+  [[nodiscard]] std::string mark_words(const ShadowPicture& picture) const {
+    return concat(name_, "'s low-water mark ", picture.mark,
+                  picture.is_mark_decided ? "" : ", not decided here");
   }
 
   /// Draws the mark as a line between the shadow entries below it and the others. It is dashed until it is
