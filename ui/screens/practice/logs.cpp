@@ -34,11 +34,11 @@ LogStyle question_log_style(const LessonLook& look, const Sheet& sheet) {
   style.columns = static_cast<uint32_t>(std::max<LogIndex>(longest_log(look.seen), 3));
   style.centred = style.decided_line = false;
   style.hidden_server = sheet.open ? sheet.question.hidden : 0;
-  style.describe = [hidden = style.hidden_server,
+  style.describe = [hidden = style.hidden_server, epoch = look.seen.words.epoch,
                     is_whole = accepts_whole_logs(look.seen)](const ServerView& server) {
     std::string spoken;
     for (const LogCell& cell : server.cells)
-      append_item(spoken, ", ", is_whole ? "" : concat("term ", epoch_label(cell.epoch), " "), cell.label,
+      append_item(spoken, ", ", is_whole ? "" : concat(epoch, " ", epoch_label(cell.epoch), " "), cell.label,
                   cell.index > server.decided_index ? ""
                   : is_whole                        ? " decided"
                                                     : " committed");

@@ -14,6 +14,8 @@
 #include "ui/kit/widgets.h"
 #include "ui/screens/practice/assignment_forms.h"
 #include "ui/screens/practice/lesson_link.h"
+#include "ui/screens/practice/proof_outcome.h"
+#include "ui/screens/practice/question_kinds.h"
 #include "ui/screens/practice/timeline_picture.h"
 #include "ui/screens/practice/view_change_table.h"
 
@@ -22,8 +24,6 @@ namespace {
 
 constexpr LogWindow kWindow{1, 24};
 constexpr double kReplayUsPerSecond = 12'500, kMinReplaySeconds = 1, kMaxReplaySeconds = 7;
-constexpr uint32_t kElections = 1, kReads = 3, kHistories = 6, kLogs = 7, kNewViews = exam::kNewViewKind,
-                   kStopSigns = 25, kJointConsensus = 26;
 /// Precedes a result code in the memo of a named student who has not finished.
 constexpr std::string_view kUnfinishedMemo = "open:";
 /// Precedes the student's ID in the memo with which an LMS starts a new attempt (public/scorm.js).
@@ -31,13 +31,56 @@ constexpr std::string_view kStudentMemo = "student:";
 
 /// These questions are about who can reach whom, so they show the cluster and no table of logs.
 bool is_about_sets(const exam::Question& question) {
-  return (question.kind >= 9 && question.kind <= 11) || question.kind == 21 || question.kind == 22 ||
-         question.kind == kJointConsensus;
+  using namespace question_kind;
+  const uint32_t kind = question.kind;
+  return kind == kQuorumSizes || kind == kPartitions || kind == kBallotElections || kind == kTwoGenerals ||
+         kind == kTermination || kind == kJointConsensus;
 }
-/// The questions about PBFT are about votes and certificates, so they need no table of logs while they are
-/// open.
-bool is_about_certificates(const exam::Question& question) {
-  return question.kind >= 14 && question.kind <= 16;
+/// These questions state PBFT's votes in their text, so they need no table of logs.
+bool is_about_votes(const exam::Question& question) {
+  return question.kind == question_kind::kByzantineQuorums || question.kind == question_kind::kCertificates;
+}
+
+/// The outcome of the proof that is shown, kept between frames.
+struct ShownOutcome {
+  std::string proof;  ///< Names the exam, the question and the proof.
+  uint64_t event = 0;
+  ProofOutcome now;
+  ProofOutcome at_end;  ///< Its room is reserved from the start, so that nothing moves while the proof plays.
+
+  void update(const std::string& name, const ProofMoment& moment, const exam::Moment& end) {
+    if (name == proof && moment.seen.event.number == event) return;
+    if (name != proof) {
+      const std::unique_ptr<Run> run = exam::open(end);
+      at_end = describe_proof_outcome({moment.question, moment.asked, *run, run->observe(kWindow)});
+    }
+    proof = name;
+    event = moment.seen.event.number;
+    now = describe_proof_outcome(moment);
+  }
+};
+
+/// How a column's height is shared while a proof is shown.
+struct ProofColumn {
+  float outcome = 0;
+  float options = 0;  ///< 0 if there is no room for them. The heading states the answer anyway.
+};
+
+/// `picture` is the least height of the question's picture, or 0 if that stands beside the column.
+ProofColumn share_proof_column(float width, float height, float picture, const OutcomeHeights& outcome,
+                               const std::vector<exam::Option>& options) {
+  const float pitch = px(sizes_of(LessonForm::small).option_pitch), room = height - picture;
+  const float in_one_column = pitch * 0.8f * static_cast<float>(options.size());
+  // Two options share a row only if each then needs at most two lines.
+  const bool can_pair = std::all_of(options.begin(), options.end(), [&](const exam::Option& option) {
+    return text_width(Font::semibold, 14, option.words) <= width * 0.6f;
+  });
+  const float in_pairs =
+      can_pair ? pitch * 0.8f * std::ceil(static_cast<float>(options.size()) / 2) : in_one_column;
+  if (room - outcome.least < in_pairs) return {std::max(outcome.least, std::min(outcome.wanted, room)), 0};
+  const float for_options = room - outcome.least >= in_one_column ? in_one_column : in_pairs;
+  const float for_outcome = std::min(outcome.wanted, room - for_options);
+  return {for_outcome, picture > 0 ? for_options : room - for_outcome};
 }
 
 /// "Leader election", "Byzantine faults", "Mixed topics, hard"
@@ -141,12 +184,15 @@ void ExamScreen::show(size_t question, Place place) {
   say_question();
 }
 
-/// What a new leader sends at once is no part of these questions, and would cover the picture in which they
-/// rest.
+/// Removes what is no part of the question: the checker's own marks on a history, and what a new leader sends
+/// at once, which would cover the picture at rest.
 void ExamScreen::calm_picture() {
+  using namespace question_kind;
   const uint32_t kind = now().question.kind;
+  if (kind == kHistories && place_ == Place::explained)
+    mark_operation_to_remove(now().question, asked_of_, seen_);
   if (movement_.length_s <= 0 &&
-      (kind == kElections || kind == kLogs || kind == kStopSigns || kind == kJointConsensus))
+      (kind == kElections || kind == kLogMatching || kind == kStopSigns || kind == kJointConsensus))
     seen_.messages.clear();
 }
 
@@ -272,6 +318,8 @@ void ExamScreen::play_proof(size_t proof) {
   movement_ = {
       run_->now_us(), end_us, -1,
       std::clamp(static_cast<double>(length_us) / kReplayUsPerSecond, kMinReplaySeconds, kMaxReplaySeconds)};
+  seen_ = run_->observe(kWindow);
+  calm_picture();
 }
 
 exam::Moment ExamScreen::moment() const {
@@ -435,28 +483,52 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   look.links = !question.sent;  // Among crashed servers, a partition may leave no working link to draw.
   look.rests = movement_.length_s <= 0;
   look.hides = open;
-  look.clients = !open && (!seen_.has_log || question.kind == kReads);
+  look.clients = !open && (!seen_.has_log || question.kind == question_kind::kReads);
   const float y = draw_head(context, head_of(form, view), wide ? LessonForm::wide : form);
 
   // Left what happens, right what servers hold and what can be answered; on a narrow screen below each other.
   const bool about_sets = is_about_sets(question),
-             history = question.kind == kHistories || question.kind == exam::kConsistencyModelsKind,
+             history =
+                 question.kind == question_kind::kHistories || question.kind == exam::kConsistencyModelsKind,
              rows = question.several;
-  if (is_about_certificates(question) && !open && question.kind != kNewViews) look.entry.index = 1;
-  const bool stated = is_about_certificates(question) && question.kind != kNewViews;
+  const bool stated = is_about_votes(question);
+  if (stated && !open) look.entry.index = 1;
   const bool table = !history && !about_sets && !stated && !exam::has_timeline_picture(question),
              legend = wide || (table && open);
+  // A space-time diagram leaves out the earliest events if it is too narrow, and the question may name those.
+  const bool clocks = question.kind == exam::kLogicalClocksKind;
+  const float picture_share = clocks && (wide || !open) ? 0.64f : 0.45f;
   const float margin = px(phone ? 12 : 40), bottom = foot.min.y - px(legend ? 40 : 8),
-              split = std::round(view.min.x + view.width() * 0.45f);
+              split = std::round(view.min.x + view.width() * picture_share);
   const float proofs = open || question.proofs.size() < 2 ? 0 : px(44);
   Rect picture{{view.min.x + (history ? margin : 0), y + px(12)}, {split, bottom - proofs}};
   Rect side{{split + px(24), y + px(16)}, {view.max.x - margin, bottom}};
   if (!wide) {
-    const float share = rows ? (open ? 0.0f : 0.42f) : !table ? 0.45f : open ? 0.0f : 0.4f;
+    const float share = rows ? (open ? 0.0f : 0.42f) : !table ? picture_share : open ? 0.0f : 0.4f;
     const float middle = y + px(8) + (bottom - proofs - y) * share;
     picture = {{view.min.x + (history ? margin : 0), y + px(8)},
                {view.max.x - (history ? margin : 0), middle}};
     side = {{view.min.x + margin, middle + proofs + px(8)}, {view.max.x - margin, bottom}};
+  }
+  auto& outcome = context.memory.of<ShownOutcome>("proof outcome");
+  OutcomeHeights heights;
+  if (proof_ != SIZE_MAX) {
+    outcome.update(concat(exam::plan_id(plan_), " ", at_, " ", proof_), {question, asked_of_, *run_, seen_},
+                   moment());
+    heights = outcome_heights(outcome.at_end, seen_, side.width());
+    heights.least = std::max(heights.least, outcome_heights(outcome.now, seen_, side.width()).least);
+    heights.wanted = std::max(heights.wanted, heights.least);
+  }
+  const bool shows_outcome = heights.least > 0;
+  ProofColumn column;
+  if (shows_outcome) {
+    const float height = bottom - px(8) - (wide ? side.min.y : picture.min.y + proofs + px(8));
+    column = share_proof_column(side.width(), height, wide ? 0 : px(history ? 200 : 150), heights,
+                                question.options);
+    if (!wide) {
+      side.min.y = bottom - px(8) - column.options - column.outcome;
+      picture.max.y = side.min.y - px(8) - proofs;
+    }
   }
   const Sheet sheet{question, now().ticked, open};
   if (history) {
@@ -466,11 +538,12 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   } else if (picture.height() > px(90)) {
     draw_lesson_stage(context, picture, look);
   }
-  if (proofs > 0)
-    draw_proofs(context,
-                {{picture.min.x + px(16), picture.max.y}, {picture.max.x - px(16), picture.max.y + proofs}});
   std::optional<size_t> pressed;
-  if (table) {
+  if (shows_outcome) {
+    draw_proof_outcome(context, {side.min, {side.max.x, side.min.y + column.outcome}}, look, sheet,
+                       outcome.now);
+    side.min.y += column.outcome + px(8);
+  } else if (table) {
     // Votes are about the logs as they were; other runs change them.
     const Observation& shown = rows ? asked_of_ : seen_;
     LessonLook held{shown, run_->timeline(), shown_us_, true, look.form, sizes, {}};
@@ -480,7 +553,7 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
       area.min.y +=
           std::max(0.0f, (area.height() - px(36) - px(92) * static_cast<float>(seen_.servers.size())) / 2);
     if (!rows) area.max.y = side.min.y + side.height() * (wide || !open ? 0.56f : 0.5f);
-    if (question.kind == kNewViews && proof_ == SIZE_MAX)
+    if (question.kind == exam::kNewViewKind && proof_ == SIZE_MAX)
       draw_view_change_table(context, area, *run_);
     else if (one_value(seen_))
       draw_acceptors(context, area, held);
@@ -491,7 +564,7 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   }
   if (legend)
     draw_lesson_legend(context, {{view.min.x, foot.min.y - px(40)}, {view.max.x, foot.min.y}}, look);
-  if (!rows) {
+  if (!rows && (!shows_outcome || column.options > 0)) {
     Asked asked;
     asked.open = open;
     for (size_t i = 0; i < question.options.size(); ++i) {
@@ -508,12 +581,16 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
                        sizes_of(LessonForm::small),
                        {}};
     const float wanted = px(choices.sizes.option_pitch) * 1.15f * static_cast<float>(asked.options.size());
-    if (wide && !table) side.min.y += std::max(0.0f, (side.height() - wanted) / 2);
+    if (wide && !table && !shows_outcome) side.min.y += std::max(0.0f, (side.height() - wanted) / 2);
     side.max.y = std::min(side.max.y, side.min.y + wanted);
     if (phone) side.min.x = view.min.x, side.max.x = view.max.x;
     pressed = draw_options(context, side, choices, asked);
   }
   if (pressed) tick(*pressed);
+  // These buttons come last, because they replace the run that everything above is drawn from.
+  if (proofs > 0)
+    draw_proofs(context,
+                {{picture.min.x + px(16), picture.max.y}, {picture.max.x - px(16), picture.max.y + proofs}});
 }
 
 /// Which run is shown: one for each server or way.

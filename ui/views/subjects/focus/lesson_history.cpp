@@ -48,33 +48,6 @@ struct OrderedHistory {
   SubjectPicture verdict;
 };
 
-/// Returns a row for each model, with the orders that satisfy it or the reads that break it.
-PictureTable models_table(const Observation& seen, const HistoryModels& models) {
-  const auto letters = [](const std::vector<uint32_t>& positions, const char* separator) {
-    std::string text;
-    for (const uint32_t position : positions) append_item(text, separator, exam::operation_letter(position));
-    return text;
-  };
-  PictureTable table;
-  table.columns.resize(3);
-  const auto add = [&](const char* model, bool holds, std::string evidence) {
-    const PictureSpan verdict{holds ? "Yes" : "No", holds ? PictureSpan::Tone::good : PictureSpan::Tone::bad};
-    table.rows.push_back({.cells = {{{model}}, {verdict}, {{std::move(evidence)}}}});
-  };
-  add("Linearizable", models.is_linearizable, "");
-  add("Sequential", models.is_sequential,
-      models.is_sequential ? letters(models.sequential_order, " → ")
-                           : "no order explains " + letters(models.sequential_conflict, " and "));
-  std::string views;
-  for (const CausalView& view : models.client_orders)
-    append_item(views, "; ", server_name(seen, view.process), ": ", letters(view.order, " "));
-  add("Causal", models.is_causal,
-      models.is_sequential ? ""
-      : models.is_causal   ? views
-                           : "a read misses a write that it depends on");
-  return table;
-}
-
 OrderedHistory ordered_history(const Observation& seen, StepView view) {
   OrderedHistory history{seen, {}, {}};
   if (view == StepView::history) return history;
@@ -128,6 +101,32 @@ void draw_linearization(Context& context, const HistoryView& view, const History
 }
 
 }  // namespace
+
+PictureTable models_table(const Observation& seen, const HistoryModels& models) {
+  const auto letters = [](const std::vector<uint32_t>& positions, const char* separator) {
+    std::string text;
+    for (const uint32_t position : positions) append_item(text, separator, exam::operation_letter(position));
+    return text;
+  };
+  PictureTable table;
+  table.columns.resize(3);
+  const auto add = [&](const char* model, bool holds, std::string evidence) {
+    const PictureSpan verdict{holds ? "Yes" : "No", holds ? PictureSpan::Tone::good : PictureSpan::Tone::bad};
+    table.rows.push_back({.cells = {{{model}}, {verdict}, {{std::move(evidence)}}}});
+  };
+  add("Linearizable", models.is_linearizable, "");
+  add("Sequential", models.is_sequential,
+      models.is_sequential ? letters(models.sequential_order, " → ")
+                           : "no order explains " + letters(models.sequential_conflict, " and "));
+  std::string views;
+  for (const CausalView& view : models.client_orders)
+    append_item(views, "; ", server_name(seen, view.process), ": ", letters(view.order, " "));
+  add("Causal", models.is_causal,
+      models.is_sequential ? ""
+      : models.is_causal   ? views
+                           : "a read misses a write that it depends on");
+  return table;
+}
 
 bool has_lesson_history(const Observation& seen) {
   return seen.operations.size() <= kMaxLessonOperations;

@@ -1,9 +1,15 @@
 // The client history as a lesson shows it: a lane for each server's client, and a letter for each operation.
 #pragma once
 
+#include "analysis/subjects/history_order.h"
+#include "analysis/subjects/subject_picture.h"
 #include "ui/kit/view.h"
 
 namespace paxoscope::ui {
+
+/// Returns a row each for linearizability, sequential consistency and causal consistency, with the orders
+/// that satisfy the model or the reads that break it.
+PictureTable models_table(const Observation& seen, const HistoryModels& models);
 
 /// Returns whether the history is short enough for this view.
 bool has_lesson_history(const Observation& seen);
