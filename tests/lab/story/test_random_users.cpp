@@ -234,6 +234,12 @@ TEST_CASE("story: where a restless story ends does not depend on where the user 
   play_random_user(4411, stages);
 }
 
+TEST_CASE("story: an entry that has lost its index is compared with a log that has that index") {
+  std::set<Stage> stages;
+  play_random_user(6039, stages);
+  CHECK(stages.contains(Stage::entry_displaced));
+}
+
 TEST_CASE("story: random users reach rest, miss nothing, and read only what is true") {
   std::set<Stage> stages;
   const auto [first, last] = seed_range(effort(10'000, 300, 100));

@@ -256,8 +256,13 @@ bool EntryDetector::observe_fate(const ClusterChange& change, FollowedEntry& ent
   if (is_displaced_at(change.replay, entry.index, entry.identity)) {
     const ServerSet holders = facts.holders(entry.index, entry.identity);
     if (entry.is_routine || entry.losers != 0 || holders == 0) return false;
-    found.push_back(milestone_of(Stage::entry_displaced, entry, first_of(chosen->by), holders));
-    note_successor(facts, first_of(chosen->by), found.back());
+    // A server that has accepted the other entry may have lost its log since.
+    ServerSet witnesses = 0;
+    for (const ServerId id : servers_in(chosen->by & facts.servers()))
+      if (facts.server(id).disk.length >= entry.index) witnesses |= server_bit(id);
+    if (witnesses == 0 && chosen->by != 0) return true;
+    found.push_back(milestone_of(Stage::entry_displaced, entry, first_of(witnesses), holders));
+    note_successor(facts, first_of(witnesses), found.back());
     return false;
   }
   // A reconfiguration has stages of its own.
