@@ -18,6 +18,7 @@ namespace {
 using SceneSide = StoryView::Side;
 
 constexpr float kComparedClusterShare = 0.44f;
+constexpr float kRoomyClusterHeight = 300;  ///< In CSS pixels.
 
 float compared_text_size() {
   return phone() ? 12 : 16;
@@ -76,10 +77,14 @@ struct ComparisonPlan {
     const float whole = size.x - 2 * margin;
     side_width = is_stacked ? whole : std::floor(whole / 2) - margin;
     if (!style.remark.empty()) remark = remark_card_height(whole, closing_style(), style.remark) + gap;
+    // Sides without words leave room for larger clusters, which paper needs.
+    const float min_picture = px(phone()                            ? 180
+                                 : is_stacked && !style.tells_sides ? kRoomyClusterHeight
+                                                                    : 220);
     for (const size_t side : {0U, 1U}) {
       words[side] = write_side(nullptr, {{}, {side_width, 0}}, sides[side], style);
-      pictures[side] = std::max(px(phone() ? 180 : 220),
-                                subject_picture_height(side_width * (1 - kComparedClusterShare),
+      pictures[side] =
+          std::max(min_picture, subject_picture_height(side_width * (1 - kComparedClusterShare),
                                                        sides[side].scene.picture(), compared_text_size()));
     }
     if (is_stacked) return;
@@ -190,14 +195,15 @@ std::optional<Item> draw_scene(Context& context, const Rect& area, std::span<con
 }
 
 Figure with_scene(Figure figure, std::span<const SceneSide> sides, float css_width) {
-  constexpr float kMinClusterHeight = 300, kTableText = 15, kSpareHeight = 110;
+  constexpr float kTableText = 15, kSpareHeight = 110;
   const SceneStyle style{.tells_sides = false};
   const bool on_phone = phone();
   use_phone(false);
-  const float table_width = lay_out_scene({{}, {px(css_width), px(kMinClusterHeight)}}, false).table.width();
+  const float table_width =
+      lay_out_scene({{}, {px(css_width), px(kRoomyClusterHeight)}}, false).table.width();
   const float height =
       sides.size() == 2 ? ComparisonPlan({px(css_width), 0}, sides, style).height()
-                        : std::max(px(kMinClusterHeight),
+                        : std::max(px(kRoomyClusterHeight),
                                    subject_picture_height(table_width, sides[0].scene.picture(), kTableText) +
                                        px(kSpareHeight));
   use_phone(on_phone);

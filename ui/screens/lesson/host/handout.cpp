@@ -4,6 +4,7 @@
 #include "engine/export/xml_text.h"
 #include "exam/marked_html.h"
 #include "lesson/play.h"
+#include "ui/screens/lesson/look.h"
 #include "ui/screens/player/lesson_story.h"
 #include "ui/screens/player/scene_painter.h"
 #include "ui/screens/player/side_names.h"
