@@ -205,7 +205,9 @@ TEST_CASE("keys step, go to the ends, select servers and follow the lesson") {
   ImGui::GetIO().AddKeyEvent(ImGuiMod_Shift, true);
   person.type('C');
   person.settle();
-  CHECK(person.find("Server C") != nullptr);
+  ImGui::GetIO().AddKeyEvent(ImGuiMod_Shift, false);
+  REQUIRE(person.find("Server C") != nullptr);
+  CHECK(person.find("Server C")->state == 1);
 }
 
 TEST_CASE("the wheel zooms the timeline and dragging on it scrubs") {

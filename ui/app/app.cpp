@@ -58,7 +58,9 @@ bool App::frame(double now_s) {
   bool animating = false;
   PageScreen& home = screens_.page(ScreenId::home);
   const Frame frame = home.page_frame();
-  if (Context front = navigator_.screen().context_for(frame, animating); !draw_blank_screen(front, shell_.view))
+  Context front = navigator_.screen().context_for(frame, animating);
+  if (shell_.searching) end_blanking(front.memory);
+  if (!draw_blank_screen(front, shell_.view))
     animating = shell_.searching ? search_overlay_.draw() : navigator_.screen().draw();
   if (platform().draw_controls) {
     Context context = home.context_for(frame, animating);

@@ -19,6 +19,10 @@ void blank_screen(Memory& memory) {
   memory.of<bool>(kBlankScreen) = true;
 }
 
+void end_blanking(Memory& memory) {
+  memory.of<bool>(kBlankScreen) = false;
+}
+
 bool draw_blank_screen(Context& context, const Rect& view) {
   bool& is_blank = context.memory.of<bool>(kBlankScreen);
   if (!is_blank) return false;

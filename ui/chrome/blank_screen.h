@@ -9,6 +9,7 @@ namespace paxoscope::ui {
 bool is_blanking_key(unsigned character, bool in_lecture);
 /// Hides the screen that owns `memory`, from the next frame until a key is pressed or the screen is clicked.
 void blank_screen(Memory& memory);
+void end_blanking(Memory& memory);
 /// Fills `view` with black if the screen is blanked, and returns whether it is. The screen must then be left
 /// out of this frame, so that the key that ends the blanking does nothing else.
 bool draw_blank_screen(Context& context, const Rect& view);

@@ -69,6 +69,24 @@ TEST_CASE("keys: with Shift, an action's letter selects a server or opens a menu
   CHECK(lab.find("Cancel") == nullptr);
 }
 
+TEST_CASE("keys: the Enter that applies a partition delivers no message") {
+  Lab lab(1440, 900);
+  type_text(lab, "vb");
+  lab.press("View: Everything");
+  lab.type('6');
+  press_key(lab, ImGuiKey_DownArrow);
+  type_text(lab, "xe");
+  press_key(lab, ImGuiKey_Enter);
+  CHECK(performed(lab) == std::vector{ActionKind::propose, ActionKind::partition});
+}
+
+TEST_CASE("keys: the search ends the blanking") {
+  Lab lab;
+  for (const char key : {'q', '.', '/'}) lab.type(key);
+  press_key(lab, ImGuiKey_Escape);
+  CHECK(lab.find("Show the screen again") == nullptr);
+}
+
 TEST_CASE("keys: Enter applies a partition in What if too") {
   Lab lesson;
   open_first_lesson(lesson);

@@ -118,7 +118,10 @@ bool handle_shifted_lab_key(Context& context, unsigned key, RunMenu& menu) {
 
 void take_action_keys(Context& context, bool letter_keys) {
   if (context.frame.read_only || menu_is_open()) return;
-  if (is_apply_key_pressed(context.selection.picker, context.frame.observation)) apply_pick(context);
+  if (is_apply_key_pressed(context.selection.picker, context.frame.observation)) {
+    apply_pick(context);
+    context.selection.chosen = {};  // Otherwise the same Enter would deliver the chosen message.
+  }
   if (letter_keys)
     take_typed_shortcuts([&](unsigned character) { return take_action_key(context, character); });
 }
@@ -226,7 +229,7 @@ HelpWords lab_help(const Frame& frame) {
   add({{"+  -  0", "zoom the timeline in, out or to fit"},
        {"Z", "maximize a panel, or restore it"},
        {"Q", "lecture mode"},
-       {"Space  G", "step, play or pause (lecture mode)"},
+       {"G", "play or pause, also in lecture mode"},
        {"K  I", "ask the class, QR code (lecture mode)"},
        {".  B", "blank the screen (lecture mode)"},
        {"/", "search"},

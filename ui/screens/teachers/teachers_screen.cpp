@@ -55,7 +55,7 @@ void TeachersScreen::draw_teaching(Context& context, Form& form) {
   form.heading("Lecture mode");
   form.paragraph(
       "In any lesson, choose Lecture or press Q to present it full screen. A presentation remote moves "
-      "between steps, the number keys count a show of hands, and K shows a QR code for students' phones. "
+      "between steps, the number keys count a show of hands, and I shows a QR code for students' phones. "
       "What if… lets you try out a student's question, and then returns to the step.");
   if (form.action("Choose a lesson to present")) ask(context, cmd::ChooseLecture{});
   if (form.action("Present your own work")) navigate(context, Section::work);

@@ -167,7 +167,7 @@ std::vector<Row> branch_rows(const RunMenu& menu, const Frame& frame, bool shows
     rows.push_back(asking("Restore the previous run", cmd::RestoreRun{}, menu.previous_run));
   const bool marked = frame.marked != nullptr;
   rows.push_back(asking(marked ? "Stop comparing" : "Mark this moment for comparison",
-                        marked ? Command(cmd::Unmark{}) : cmd::MarkMoment{}, "V"));
+                        marked ? Command(cmd::Unmark{}) : cmd::MarkMoment{}, "Shift V"));
   rows.back().entry.separator_above = true;
   for (size_t i = 0; i < frame.run->branches().size() && !marked; ++i)
     if (i != frame.run->branches().current())
