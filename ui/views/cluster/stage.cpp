@@ -176,7 +176,7 @@ ClusterResult draw_stage(Context& context, const Rect& area, const StageStyle& s
     // regions need the lab's ring.
     if (context.frame.scenario.world.regions.empty() && seen.servers.size() <= 7)
       cluster.labels = ClusterStyle::Labels::one_entry;
-    if (!phone()) cluster.label_size = 16, cluster.message_size = 14;
+    if (!phone()) cluster.label_size = 16, cluster.message_size = 14, cluster.min_radius = 15;
   }
   if (style.is_passive) cluster.input = ClusterStyle::Input::aim;
   cluster.aim = style.aim;
