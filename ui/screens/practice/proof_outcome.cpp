@@ -58,8 +58,8 @@ PictureLine acceptor_reply_line(const ProofMoment& moment) {
   for (const ArrowRecord& arrow : timeline.arrows)
     if (arrow.from == request.to && arrow.to == request.from && arrow.sent_event >= request.end_event &&
         arrow.sent_event <= seen.event.number)
-      reply = concat(arrow.traits.reply == ReplyKind::negative ? " refuses with " : " replies with ",
-                     arrow.name, ".");
+      reply = arrow.traits.reply == ReplyKind::negative ? " refuses the request."
+                                                        : concat(" replies with ", arrow.name, ".");
   return {{server_name(seen, request.to) + reply, PictureSpan::Tone::strong}, chosen_value_span(seen)};
 }
 
