@@ -114,12 +114,6 @@ Question question_of(const DraftCard& card, TimeUs election_timeout_us) {
 /// Lets each question that the story has offered be judged at the step that shows its answer.
 void postpone_answers(const Run& run, std::vector<ToldMoment>& told) {
   std::unique_ptr<Run> copy;
-  // A step can give only one verdict.
-  const auto has_verdict = [&](auto step) {
-    for (auto other = told.begin(); other != step; ++other)
-      if (!other->words.question.words.empty() && step - other == std::max<ptrdiff_t>(1, other->words.question.judged)) return true;
-    return false;
-  };
   for (auto asked = told.begin(); asked + 1 < told.end(); ++asked) {
     Question& question = asked->words.question;
     if (question.words.empty()) continue;
@@ -131,12 +125,28 @@ void postpone_answers(const Run& run, std::vector<ToldMoment>& told) {
     copy->seek(asked->event);
     const std::optional<Prediction> prediction = predict_afresh(*copy, {});
     if (!prediction || without_marks(question.words) != prediction->question) continue;
-    auto answered = std::find_if(asked + 1, told.end() - 1, [&](const ToldMoment& moment) {
+    const auto answered = std::find_if(asked + 1, told.end() - 1, [&](const ToldMoment& moment) {
       return moment.event >= prediction->answering_event.value_or(UINT64_MAX);
     });
-    while (answered + 1 < told.end() && answered - asked > 1 && has_verdict(answered)) ++answered;
-    while (answered - asked > 1 && has_verdict(answered)) --answered;
     question.judged = static_cast<uint32_t>(answered - asked);
+  }
+}
+
+/// A step can give only one verdict. So a postponed one moves to the next free step, or at the lesson's end to an earlier one.
+void separate_verdicts(std::vector<ToldMoment>& told) {
+  std::vector<bool> is_taken(told.size() + 1);
+  for (const bool is_postponed : {false, true}) {
+    for (size_t asked = 0; asked < told.size(); ++asked) {
+      Question& question = told[asked].words.question;
+      if (question.words.empty() || (question.judged > 1) != is_postponed) continue;
+      size_t step = asked + (is_postponed ? question.judged : 1);
+      if (is_postponed) {
+        while (step + 1 < told.size() && is_taken[step]) ++step;
+        while (step > asked + 1 && is_taken[step]) --step;
+        question.judged = static_cast<uint32_t>(step - asked);
+      }
+      is_taken[step] = true;
+    }
   }
 }
 
@@ -385,7 +395,10 @@ Result<Scenario> Draft::script(const Run& run) const {
   for (const DraftCard& card : cards)
     if (!card.title.empty() && comes(card, run)) told.push_back(told_of(card, run));
   if (told.empty()) return fail("give at least one step a title first");
-  if (tells_story(run.scenario())) postpone_answers(run, told);
+  if (tells_story(run.scenario())) {
+    postpone_answers(run, told);
+    separate_verdicts(told);
+  }
   Scenario scenario = scenario_as_played(run, run.beside(), told);
   scenario.id.clear();
   scenario.title = title;

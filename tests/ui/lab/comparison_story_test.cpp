@@ -203,7 +203,8 @@ TEST_CASE("story lesson: one click makes a step of each, and another one adds a 
   CHECK(lab.headline() == "Server A crashes.");
 }
 
-TEST_CASE("story lesson: each vote is judged at a step of its own, and none before its answer shows") {
+TEST_CASE(
+    "story lesson: a vote is judged at the step that shows its answer, and another vote at another step") {
   Lab lab(1440, 900);
   for (const char* label : {"Crash the leader", "Make a lesson of this story", "Step 3", "Step 4",
                             "Ask the class", "Step 5", "Ask the class", "Try it"})
@@ -215,6 +216,12 @@ TEST_CASE("story lesson: each vote is judged at a step of its own, and none befo
   };
   CHECK(steps[judging(3)].title.find("decides") != std::string::npos);
   CHECK(judging(4) != judging(3));
+
+  // The question takes the heading in a lecture, so the step's title begins its text.
+  lab.press("Lecture");
+  for (int presses = 0; !lab.says("E decides z=3 at index 3."); press_key(lab, ImGuiKey_PageDown))
+    REQUIRE(++presses < 20);
+  CHECK(lab.headline() == "If nobody acts, what becomes of the entry z=3?");
 }
 
 /// Returns the accessible text of the logs, of the table's rows, and of what the step has changed in them.

@@ -8,7 +8,7 @@
 
 namespace paxoscope::ui {
 
-void LessonQuestion::switch_votes_to(const Question* question, bool is_revealed) {
+void LessonQuestion::switch_votes_to(const Question* question, bool may_be_copy) {
   asked_.stop_typing();
   if (asked_.all_hands() > 0) tallies_.insert(tallies_.begin(), {voted_on_, asked_});
   asked_ = {};
@@ -25,7 +25,7 @@ void LessonQuestion::switch_votes_to(const Question* question, bool is_revealed)
   const auto original = std::find_if(tallies_.begin(), tallies_.end(), [&](const Tally& tally) {
     return tally.asked.words == question->words;
   });
-  if (is_revealed && original != tallies_.end()) asked_ = original->asked;
+  if (may_be_copy && original != tallies_.end()) asked_ = original->asked;
 }
 
 void LessonQuestion::read(const LessonPlay& play, bool lecture) {
@@ -36,6 +36,9 @@ void LessonQuestion::read(const LessonPlay& play, bool lecture) {
     judged_ = {mine.words, mine.because, verdict.given == verdict.right};
     if (judged_.because.empty())
       judged_.because = concat("The answer is: ", verdict.question->answers[*verdict.right].words);
+    // After several steps, a student no longer knows what an answer such as "It is decided" was about.
+    if (verdict.question->judged > 1 && is_from_editor(play.scenario()))
+      judged_.because = concat(judged_.because, " (“", verdict.question->words, "”)");
   }
   const Question* question = play.asked();
   bool has_own_slide =
@@ -47,7 +50,8 @@ void LessonQuestion::read(const LessonPlay& play, bool lecture) {
   }
   if (question != posed_) posed_ = nullptr;
   waiting_ = has_own_slide && posed_ == nullptr ? std::exchange(question, nullptr) : nullptr;
-  if (question != voted_on_) switch_votes_to(question, play.question() == nullptr);
+  if (question != voted_on_)
+    switch_votes_to(question, play.question() == nullptr && !is_from_editor(play.scenario()));
   asked_.open = question != nullptr && play.question() != nullptr;
   reveals_here_ = false;
   if (question == nullptr) return;

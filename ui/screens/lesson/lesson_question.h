@@ -46,7 +46,7 @@ class LessonQuestion {
   };
 
   /// Puts the present question's votes aside, and takes up those of `question`, which may be null.
-  void switch_votes_to(const Question* question, bool is_revealed);
+  void switch_votes_to(const Question* question, bool may_be_copy);
 
   Asked asked_;
   JudgedAnswer judged_;

@@ -22,6 +22,10 @@ std::string lesson_sentence(const ShownLesson& lesson) {
   if (lesson.is_at(LessonPlace::task))
     return lesson.task.status(lesson.play, lesson.playhead.seen(), lesson.playhead.moving());
   if (lesson.reveals_here() && !asked.open && !asked.because.empty()) return asked.because;
+  // An earlier step's question has taken the heading, and a story's text depends on its title.
+  if (lesson.story != nullptr && lesson.heading_asks() && !asked.open && !lesson.reveals_here() &&
+      !lesson.is_at(LessonPlace::last_question))
+    return concat(lesson.told.title, ". ", lesson.told.text);
   return lesson.is_at(LessonPlace::last_question) && !asked.open ? asked.because : lesson.told.text;
 }
 
