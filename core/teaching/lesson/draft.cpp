@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "analysis/story/prediction.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "kinds/kinds.h"
@@ -109,45 +108,6 @@ Question question_of(const DraftCard& card, TimeUs election_timeout_us) {
       made.when = std::move(*when);
   }
   return question;
-}
-
-/// Lets each question that the story has offered be judged at the step that shows its answer.
-void postpone_answers(const Run& run, std::vector<ToldMoment>& told) {
-  std::unique_ptr<Run> copy;
-  for (auto asked = told.begin(); asked + 1 < told.end(); ++asked) {
-    Question& question = asked->words.question;
-    if (question.words.empty()) continue;
-    if (!copy) {
-      Result<std::unique_ptr<Run>> created = Run::create(run.scenario(), run.options());
-      if (!created || !(*created)->load_journal(run.journal())) return;
-      copy = std::move(*created);
-    }
-    copy->seek(asked->event);
-    const std::optional<Prediction> prediction = predict_afresh(*copy, {});
-    if (!prediction || without_marks(question.words) != prediction->question) continue;
-    const auto answered = std::find_if(asked + 1, told.end() - 1, [&](const ToldMoment& moment) {
-      return moment.event >= prediction->answering_event.value_or(UINT64_MAX);
-    });
-    question.judged = static_cast<uint32_t>(answered - asked);
-  }
-}
-
-/// A step can give only one verdict. So a postponed one moves to the next free step, or at the lesson's end to an earlier one.
-void separate_verdicts(std::vector<ToldMoment>& told) {
-  std::vector<bool> is_taken(told.size() + 1);
-  for (const bool is_postponed : {false, true}) {
-    for (size_t asked = 0; asked < told.size(); ++asked) {
-      Question& question = told[asked].words.question;
-      if (question.words.empty() || (question.judged > 1) != is_postponed) continue;
-      size_t step = asked + (is_postponed ? question.judged : 1);
-      if (is_postponed) {
-        while (step + 1 < told.size() && is_taken[step]) ++step;
-        while (step > asked + 1 && is_taken[step]) --step;
-        question.judged = static_cast<uint32_t>(step - asked);
-      }
-      is_taken[step] = true;
-    }
-  }
 }
 
 ToldMoment told_of(const DraftCard& card, const Run& run) {
@@ -395,10 +355,6 @@ Result<Scenario> Draft::script(const Run& run) const {
   for (const DraftCard& card : cards)
     if (!card.title.empty() && comes(card, run)) told.push_back(told_of(card, run));
   if (told.empty()) return fail("give at least one step a title first");
-  if (tells_story(run.scenario())) {
-    postpone_answers(run, told);
-    separate_verdicts(told);
-  }
   Scenario scenario = scenario_as_played(run, run.beside(), told);
   scenario.id.clear();
   scenario.title = title;

@@ -6,6 +6,7 @@
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/author/field.h"
+#include "ui/screens/author/story_votes.h"
 #include "ui/screens/common/simulated_source.h"
 #include "ui/screens/lesson/host/handout.h"
 
@@ -33,10 +34,11 @@ std::unique_ptr<Run> AuthorHost::finish() {
 }
 
 Result<std::unique_ptr<LessonPlay>> AuthorHost::play_draft() const {
-  const auto lesson = editor_.draft().lesson(*run_);
+  auto lesson = editor_.draft().lesson(*run_);
   if (!lesson) return tl::unexpected<Error>(lesson.error());
   RunOptions options;
   options.seed = run_->options().seed;
+  postpone_answers(*lesson, options);
   return LessonPlay::create(*lesson, options);
 }
 
@@ -165,10 +167,11 @@ void AuthorHost::export_draft(ShareKind kind) {
     if (gap->card) send(cmd::SeekEvent{draft().cards[*gap->card].event});
     return shell_.notice.show_error(gap->advice);
   }
-  const auto lesson = editor_.draft().lesson(*run_);
+  auto lesson = editor_.draft().lesson(*run_);
   if (!lesson) return shell_.notice.show_error(lesson.error().text);
   RunOptions options;
   options.seed = run_->options().seed;
+  postpone_answers(*lesson, options);
   auto text = kind == ShareKind::handout ? lesson_sheet(*lesson, options) : write_loadable_scenario(*lesson);
   if (!text) return shell_.notice.show_error(text.error().text);
   shell_.share({kind, std::move(*text), draft().title});
