@@ -167,9 +167,9 @@ ToldStep StoryView::tell_event(const Setting& setting) const {
   const ObservedRun& run = player_.story().run();
   const Observation& seen = sides_[0].seen;
   const bool precedes_own_action =
-      run_ != nullptr && std::ranges::any_of(run_->journal(), [&](const JournalEntry& entry) {
-        return entry.after_event == run.event();
-      });
+      run_ != nullptr &&
+      std::any_of(run_->journal().begin(), run_->journal().end(),
+                  [&](const JournalEntry& entry) { return entry.after_event == run.event(); });
   const auto read = before_actions_.find({run.event(), seen.event.title});
   if (read != before_actions_.end() && precedes_own_action)
     return {read->second.headline, read->second.reason};

@@ -93,7 +93,8 @@ std::vector<const StoryStep*> StoryPlayer::chosen_steps(size_t side) const {
   for (const StoryStep& step : story(side).steps())
     if (step.find(Stage::rest) == nullptr && !sets_stage(story(side), step) &&
         (!choice_.subject || concerns(story(side).catalogue(), step, *choice_.subject)) &&
-        (choice_.events.empty() || std::ranges::binary_search(choice_.events, step.event)) &&
+        (choice_.events.empty() ||
+         std::binary_search(choice_.events.begin(), choice_.events.end(), step.event)) &&
         !std::all_of(step.milestones.begin(), step.milestones.end(), is_passed_over))
       steps.push_back(&step);
   return steps;
