@@ -100,9 +100,9 @@ struct MultiPaxosWording {
       highest = std::max(highest, slot.ballot);
     }
     // It does not report the slots that the candidate knows to be decided.
-    const std::string range =
-        count == 0 && m.report.from > 1 ? concat(" after slot ", m.report.from - 1) : "";
-    set_text(view, promise_text(view.names, epoch_of(m.ballot), epoch_of(highest)) + range,
+    set_text(view,
+             count == 0 && m.report.from > 1 ? concat(of(m.ballot), ", none after slot ", m.report.from - 1)
+                                             : promise_text(view.names, epoch_of(m.ballot), epoch_of(highest)),
              concat(entry_count_text(count), " from slot ", m.report.from, " on",
                     count == 0 ? "" : ", highest " + of(highest)));
   }
