@@ -45,6 +45,7 @@ bool App::frame(double now_s) {
     fingers_.zoom(io.MousePos, std::pow(1.25f, io.MouseWheel));
     io.MouseWheel = 0;
   }
+  AppScreen& last_shown = navigator_.screen();  // The search may replace it.
   search_overlay_.handle_shortcut();
 
   shell_.now_s = now_s;
@@ -58,9 +59,8 @@ bool App::frame(double now_s) {
   bool animating = false;
   PageScreen& home = screens_.page(ScreenId::home);
   const Frame frame = home.page_frame();
-  Context front = navigator_.screen().context_for(frame, animating);
-  if (shell_.searching) end_blanking(front.memory);
-  if (!draw_blank_screen(front, shell_.view))
+  if (shell_.searching) end_blanking(last_shown.context_for(frame, animating).memory);
+  if (Context front = navigator_.screen().context_for(frame, animating); !draw_blank_screen(front, shell_.view))
     animating = shell_.searching ? search_overlay_.draw() : navigator_.screen().draw();
   if (platform().draw_controls) {
     Context context = home.context_for(frame, animating);

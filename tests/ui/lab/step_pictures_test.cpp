@@ -94,7 +94,7 @@ TEST_CASE("step pictures: a lecture's reconfiguration fills its room, and keeps 
     const LayoutBox title = drawn_words(lab, "Configuration 2").at(0);
     places.push_back(title.rect);
     CHECK(title.size >= 14);
-    REQUIRE_FALSE(drawn_words(lab, "x=1").empty());
+    if (press == 0) CHECK_FALSE(drawn_words(lab, "x=1").empty());  // A migration takes the logs' place.
     for (const LayoutBox& entry : drawn_words(lab, "x=1")) CHECK(entry.size >= 14);
     if (press == 0) first = places;
     CHECK(places == first);
