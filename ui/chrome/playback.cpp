@@ -11,11 +11,9 @@ namespace paxoscope::ui {
 bool Playback::advance(RunSource* run, double now_s) {
   const double passed_s = now_s_ < 0 ? 0 : std::clamp(now_s - now_s_, 0.0, 0.1);
   now_s_ = now_s;
-  if (gliding_) {
-    if (began_s_ < 0) began_s_ = now_s;
-    const double share = (now_s - began_s_) / length_s_;
-    shown_us_ = std::trunc(from_us_ + (to_us_ - from_us_) * static_cast<double>(eased(share)));
-    if (share >= 1) show(static_cast<TimeUs>(to_us_));
+  if (gliding()) {
+    const TimeUs to_us = glide_.moment_us(1);
+    shown_us_ = static_cast<double>(glide_.advance(now_s) ? glide_.moment_us(eased(glide_.share())) : to_us);
   }
   if (!playing_ || run == nullptr) return false;
   if (run->event() < last_paced_event) return advance_paced(*run, passed_s);
@@ -44,13 +42,13 @@ bool Playback::advance_paced(RunSource& run, double passed_s) {
 }
 
 void Playback::play(const RunSource& run) {
-  gliding_ = false;
+  glide_.finish();
   playing_ = true;
   shown_us_ = static_cast<double>(std::max(shown_us(), run.now_us()));
 }
 
 void Playback::show(TimeUs moment_us) {
-  gliding_ = false;
+  glide_.finish();
   shown_us_ = static_cast<double>(moment_us);
 }
 
@@ -58,11 +56,7 @@ bool Playback::glide_to(TimeUs moment_us) {
   constexpr double kLeast = 0.24, kMost = 0.6;  // seconds
   const double way_s = std::fabs(static_cast<double>(moment_us) - shown_us_) / static_cast<double>(kPlayedPerSecondUs);
   if (way_s <= 0.002) return show(moment_us), false;
-  gliding_ = true;
-  from_us_ = shown_us_;
-  to_us_ = static_cast<double>(moment_us);
-  began_s_ = -1;
-  length_s_ = std::clamp(way_s, kLeast, kMost);
+  glide_.start({{shown_us(), moment_us, std::clamp(way_s, kLeast, kMost)}});
   return true;
 }
 

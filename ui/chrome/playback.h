@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/run/run_source.h"
+#include "ui/kit/motion.h"
 
 namespace paxoscope::ui {
 
@@ -15,7 +16,10 @@ class Playback {
   double now_s() const { return now_s_; }
 
   void play(const RunSource& run);
-  void stop() { playing_ = gliding_ = false; }
+  void stop() {
+    playing_ = false;
+    glide_.finish();
+  }
   /// Shows this moment at once.
   void show(TimeUs moment_us);
   /// Glides to this moment if it is far enough away for that. Returns whether it does.
@@ -23,7 +27,7 @@ class Playback {
 
   TimeUs shown_us() const { return static_cast<TimeUs>(shown_us_); }
   bool playing() const { return playing_; }
-  bool gliding() const { return gliding_; }
+  bool gliding() const { return glide_.is_moving(); }
 
   float speed = 1;  ///< one of kSpeeds
 
@@ -36,8 +40,8 @@ class Playback {
   double due_events_ = 0;
   double now_s_ = -1;
   double shown_us_ = 0;
-  bool playing_ = false, gliding_ = false;
-  double from_us_ = 0, to_us_ = 0, began_s_ = 0, length_s_ = 0;  ///< of the gliding
+  bool playing_ = false;
+  Motion glide_;
 };
 
 }  // namespace paxoscope::ui

@@ -1,6 +1,8 @@
 #include "ui/screens/lesson/lesson_playhead.h"
 
 #include <algorithm>
+#include <utility>
+#include <vector>
 
 #include "lesson/step_observation.h"
 #include "ui/screens/lesson/traitor_tools.h"
@@ -11,26 +13,10 @@ namespace {
 constexpr double kLessonUsPerSecond = 12'500;  ///< A message that takes 10 ms is seen for 0.8 s.
 constexpr double kMinMovementSeconds = 0.6, kMaxMovementSeconds = 4;
 
-TimeUs length_of_way(const std::vector<LessonPlay::Stretch>& way) {
-  TimeUs length = 0;
-  for (const LessonPlay::Stretch& part : way) length += part.to_us - part.from_us;
-  return length;
-}
-
-/// Returns the simulated time after `share` of the way.
-TimeUs moment_at(const std::vector<LessonPlay::Stretch>& way, double share) {
-  auto left = static_cast<TimeUs>(static_cast<double>(length_of_way(way)) * share);
-  for (const LessonPlay::Stretch& part : way) {
-    if (left <= part.to_us - part.from_us) return part.from_us + left;
-    left -= part.to_us - part.from_us;
-  }
-  return way.back().to_us;
-}
-
 }  // namespace
 
 void LessonPlayhead::stand(LessonPlay& play) {
-  way_.clear();
+  motion_.finish();
   const bool solved = play.judged() == LessonPlay::Judged::reached;
   play.run().seek(play.moment());
   observe(play);
@@ -43,20 +29,22 @@ void LessonPlayhead::stand(LessonPlay& play) {
 }
 
 bool LessonPlayhead::begin_moving(const LessonPlay& play) {
-  const TimeUs length = length_of_way(play.stretches());
-  if (still_ || length <= 0) return false;
-  way_ = play.stretches();
-  start_s_.reset();
-  length_s_ =
-      std::clamp(static_cast<double>(length) / kLessonUsPerSecond, kMinMovementSeconds, kMaxMovementSeconds);
+  TimeUs length_us = 0;
+  for (const LessonPlay::Stretch& part : play.stretches()) length_us += part.to_us - part.from_us;
+  if (still_ || length_us <= 0) return false;
+  const auto length = static_cast<double>(length_us);
+  const double seconds = std::clamp(length / kLessonUsPerSecond, kMinMovementSeconds, kMaxMovementSeconds);
+  std::vector<Motion::Leg> legs;
+  for (const LessonPlay::Stretch& part : play.stretches())
+    legs.push_back(
+        {part.from_us, part.to_us, seconds * static_cast<double>(part.to_us - part.from_us) / length});
+  motion_.start(std::move(legs));
   return true;
 }
 
 bool LessonPlayhead::advance(LessonPlay& play, double now_s) {
-  if (!start_s_) start_s_ = now_s;
-  const double share = (now_s - *start_s_) / length_s_;
-  if (share >= 1 || still_) return false;
-  shown_us_ = moment_at(way_, share);
+  if (still_ || !motion_.advance(now_s)) return false;
+  shown_us_ = motion_.moment_us(motion_.share());
   play.run().seek_time(shown_us_);
   observe(play);
   return true;

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <optional>
-#include <vector>
 
 #include "lesson/play.h"
+#include "ui/kit/motion.h"
 
 namespace paxoscope::ui {
 
@@ -19,10 +19,10 @@ class LessonPlayhead {
   /// With reduced motion, nothing is played.
   void set_still(bool still) { still_ = still; }
 
-  [[nodiscard]] bool moving() const { return !way_.empty(); }
+  [[nodiscard]] bool moving() const { return motion_.is_moving(); }
   [[nodiscard]] bool still() const { return still_; }
   /// Returns how long the movement lasts; 0 if there is none.
-  [[nodiscard]] double length_s() const { return moving() ? length_s_ : 0; }
+  [[nodiscard]] double length_s() const { return motion_.seconds(); }
   [[nodiscard]] TimeUs shown_us() const { return shown_us_; }
   [[nodiscard]] const Observation& seen() const { return seen_; }
   /// Returns the right side of a comparison, or null.
@@ -31,9 +31,7 @@ class LessonPlayhead {
  private:
   void observe(const LessonPlay& play);
 
-  std::vector<LessonPlay::Stretch> way_;
-  std::optional<double> start_s_;  ///< Set by the movement's first frame.
-  double length_s_ = 0;
+  Motion motion_;
   bool still_ = false;
   TimeUs shown_us_ = 0;
   Observation seen_;

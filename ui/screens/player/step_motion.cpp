@@ -63,35 +63,36 @@ MessageView message_view_of(const ArrowRecord& message, const Observation& seen)
 }
 
 void StepMotion::set_waves(std::vector<MessageWave> waves) {
+  const bool is_same_way = waves.size() == waves_.size();
   waves_ = std::move(waves);
   wave_ = SIZE_MAX;
+  if (motion_.is_moving() && !is_same_way) start();
   lost_.clear();
   for (const MessageWave& wave : waves_)
     std::copy_if(wave.begin(), wave.end(), std::back_inserter(lost_), was_lost);
 }
 
 void StepMotion::start() {
-  is_moving_ = true;
-  start_s_.reset();
+  constexpr double kChangeSeconds = 0.45, kMaxWaveSeconds = 0.55, kMaxTravelSeconds = 0.8;
+  const double wave_s = kMaxTravelSeconds / static_cast<double>(std::max<size_t>(waves_.size(), 1));
+  std::vector<Motion::Leg> legs(waves_.size(), {0, kWaveUs, std::min(kMaxWaveSeconds, wave_s)});
+  legs.push_back({0, 0, kChangeSeconds});
+  motion_.start(std::move(legs));
 }
 
 void StepMotion::advance(double now_s, const Observation& before, const Observation& after) {
-  constexpr double kChangeSeconds = 0.45, kMaxWaveSeconds = 0.55, kMaxTravelSeconds = 0.8;
-  if (!is_moving_) return;
-  if (!start_s_) start_s_ = now_s;
-  const auto count = static_cast<double>(waves_.size());
-  const double wave_s = std::min(kMaxWaveSeconds, kMaxTravelSeconds / std::max(count, 1.0)),
-               waves = (now_s - *start_s_) / wave_s;
-  const double changed = (waves - count) * wave_s / kChangeSeconds;
-  is_moving_ = changed < 1;
+  if (!motion_.advance(now_s)) return;
+  if (std::exchange(wave_, motion_.leg()) != motion_.leg() && motion_.leg() < waves_.size())
+    flight_.seen = cluster_during(waves_[wave_], before, after);
+  flight_.shown_us = after.time_us + motion_.moment_us(motion_.share());
+}
+
+float StepMotion::change_share() const {
+  if (!is_moving()) return 1;
   // It starts and ends gently, because the old value leaves in the first half and the new one arrives in the
   // second.
-  const auto share = static_cast<float>(std::clamp(changed, 0.0, 1.0));
-  change_share_ = share * share * (3 - 2 * share);
-  const auto wave = static_cast<size_t>(waves);
-  if (std::exchange(wave_, wave) != wave && wave < waves_.size())
-    flight_.seen = cluster_during(waves_[wave], before, after);
-  flight_.shown_us = after.time_us + static_cast<TimeUs>((waves - static_cast<double>(wave)) * kWaveUs);
+  const auto share = static_cast<float>(motion_.leg() < waves_.size() ? 0 : motion_.share());
+  return share * share * (3 - 2 * share);
 }
 
 std::span<const ArrowRecord> StepMotion::lost() const {

@@ -1,15 +1,16 @@
 // The motion from one step to the next: its messages travel, and then its values change.
 #pragma once
 
-#include <optional>
 #include <span>
 #include <vector>
 
 #include "analysis/story/step_messages.h"
+#include "ui/kit/motion.h"
 
 namespace paxoscope::ui {
 
-/// A function of the time since it began. It never moves the run, which is at the new step throughout.
+/// A Motion with a leg for each wave of messages, and one for the change. The run is at the new step
+/// throughout.
 class StepMotion {
  public:
   /// The cluster while one wave of messages travels.
@@ -22,16 +23,16 @@ class StepMotion {
   void set_waves(std::vector<MessageWave> waves);
   /// Begins the motion in the next frame.
   void start();
-  void finish() { is_moving_ = false; }
+  void finish() { motion_.finish(); }
   /// Moves on to the frame at `now_s`. `before` and `after` describe the two steps.
   void advance(double now_s, const Observation& before, const Observation& after);
 
-  [[nodiscard]] bool is_moving() const { return is_moving_; }
+  [[nodiscard]] bool is_moving() const { return motion_.is_moving(); }
   /// Returns how far the values have changed, from 0 to 1.
-  [[nodiscard]] float change_share() const { return is_moving_ ? change_share_ : 1; }
+  [[nodiscard]] float change_share() const;
   /// Returns null unless messages are travelling.
   [[nodiscard]] const Flight* flight() const {
-    return is_moving_ && wave_ < waves_.size() ? &flight_ : nullptr;
+    return is_moving() && wave_ < waves_.size() ? &flight_ : nullptr;
   }
   /// Returns the messages that have been lost so far.
   [[nodiscard]] std::span<const ArrowRecord> lost() const;
@@ -39,11 +40,9 @@ class StepMotion {
  private:
   std::vector<MessageWave> waves_;
   std::vector<ArrowRecord> lost_;  ///< In the order of the waves.
-  bool is_moving_ = false;
-  std::optional<double> start_s_;
+  Motion motion_;
   size_t wave_ = SIZE_MAX;  ///< The one that `flight_` shows, if it is one.
   Flight flight_;
-  float change_share_ = 0;
 };
 
 /// Returns a message of the timeline as the cluster view draws it, without its times.
