@@ -7,6 +7,7 @@
 
 #include "analysis/story/demonstrations.h"
 #include "base/text.h"
+#include "engine/run/journal_text.h"
 #include "scenarios/builtin.h"
 #include "tests/ui/input.h"
 #include "tests/ui/lab/lab_user.h"
@@ -298,6 +299,16 @@ TEST_CASE("subjects: one Undo takes back both actions of a suggestion, and no ea
   lab.click_through();
   lab.press("Isolate A with a write");
   CHECK(lab.app.run()->journal().size() == 3);
+  SUBCASE("at once") {}
+  SUBCASE("after a link or a reload") {
+    const Run& run = *lab.app.run();
+    auto reopened = required(Run::create(run.scenario(), run.options()));
+    REQUIRE(reopened->load_journal(required(parse_journal(format_journal(run.journal())))));
+    reopened->seek(run.event());
+    CHECK(reopened->state_hash() == run.state_hash());
+    lab.app.load(std::move(reopened));
+    lab.settle();
+  }
   lab.press("Undo the last action");
   CHECK(lab.app.run()->journal().size() == 1);
 }

@@ -49,7 +49,6 @@ void RunPlayer::show(std::unique_ptr<RunSource> source) {
   observation_ = source_ ? source_->observe(window_) : Observation();  // The first layout depends on it.
   narration_.clear();
   differing_indexes_.clear();
-  joined_.clear();
   playback_.stop();
   playback_.last_paced_event = 0;
   follow_run();
@@ -138,7 +137,7 @@ void RunPlayer::apply(const PlayerCommand& command, Shell& shell) {
                  [&](const cmd::SeekEvent& seek) { move([&] { source_->seek(seek.event); }); },
                  [&](const cmd::SeekTime& seek) { move([&] { source_->seek_time(seek.time_us); }); },
                  [&](const cmd::SeekNarration& seek) { move([&] { go_to_narration_step(seek.step); }); },
-                 [&](const cmd::Undo&) { edit([&] { undo(*run); }); },
+                 [&](const cmd::Undo&) { edit([&] { run->undo(); }); },
                  [&](const cmd::GoToBranch& to) { edit([&] { run->branches().switch_to(to.branch); }); },
                  [&](const cmd::DeleteBranch& which) { edit([&] { run->branches().remove(which.branch); }); },
                  [&](const cmd::NameBranch& rename) {
@@ -157,22 +156,15 @@ void RunPlayer::act(const cmd::Perform& command, Shell& shell) {
   if (simulator() == nullptr) return;
   shell.notice.dismiss_notice();
   playback_.last_paced_event = 0;
-  // The action happens at the time on the clock, which may be later than the last event.
-  const auto done = simulator()->perform(command.action, playback_.gliding() ? 0 : playback_.shown_us());
-  if (!done) shell.notice.show_error("That is not possible: " + done.error().text);
   if (!command.joins_previous) has_begun_choice_ = false;
-  if (done && std::exchange(has_begun_choice_, true)) joined_.push_back(simulator()->journal().back());
+  // The action happens at the time on the clock, which may be later than the last event.
+  const auto done = has_begun_choice_ ? simulator()->perform_with_previous(command.action)
+                                      : simulator()->perform(command.action,
+                                                             playback_.gliding() ? 0 : playback_.shown_us());
+  if (!done) shell.notice.show_error("That is not possible: " + done.error().text);
+  has_begun_choice_ |= done.has_value();
   stale_ = true;
   if (done && !playback_.playing()) follow_run();
-}
-
-void RunPlayer::undo(Run& run) {
-  for (bool is_joined = true; is_joined;) {
-    const std::vector<JournalEntry> before = run.journal();
-    run.undo();
-    // The journal stays as it is if Undo has taken back a change of the rules.
-    is_joined = run.journal().size() < before.size() && std::erase(joined_, before.back()) > 0;
-  }
 }
 
 void RunPlayer::show_move(const PlayerCommand& command, bool reduced_motion) {

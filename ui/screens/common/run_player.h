@@ -68,8 +68,6 @@ class RunPlayer {
 
  private:
   void act(const cmd::Perform& command, Shell& shell);
-  /// Takes back the actions of the user's last choice.
-  void undo(Run& run);
   /// Puts the playhead where `command` has moved the run.
   void show_move(const PlayerCommand& command, bool reduced_motion);
   void go_to_narration_step(uint64_t step);
@@ -83,8 +81,7 @@ class RunPlayer {
   std::vector<LessonStep> narration_;
   std::vector<Violation> violations_;
   std::vector<ExpectationResult> expectations_;
-  std::vector<JournalEntry> joined_;  ///< The actions that Undo takes back with the one before them.
-  bool has_begun_choice_ = false;     ///< An action of the user's latest choice has succeeded.
+  bool has_begun_choice_ = false;  ///< An action of the user's latest choice has succeeded.
   bool stale_ = true;
 };
 

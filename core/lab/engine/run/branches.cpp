@@ -27,6 +27,14 @@ Result<void> Branches::check_room() const {
 }
 
 Result<void> Branches::perform(const Action& action, TimeUs at_us, TimeUs fork_us) {
+  return append({simulation_.event(), action, at_us > simulation_.now_us() ? at_us : -1}, fork_us);
+}
+
+Result<void> Branches::perform_with_previous(const Action& action) {
+  return append({simulation_.event(), action, kWithPreviousAction}, simulation_.now_us());
+}
+
+Result<void> Branches::append(const JournalEntry& entry, TimeUs fork_us) {
   const std::vector<JournalEntry>& journal = simulation_.journal();
   const uint64_t event = simulation_.event();
   if (journal.size() >= kMaxJournalEntries)
@@ -35,14 +43,14 @@ Result<void> Branches::perform(const Action& action, TimeUs at_us, TimeUs fork_u
   if (event >= kMaxRunEvents)
     return fail(
         concat("this run has reached the limit of ", kMaxRunEvents, " events; go back to an earlier event"));
-  const auto later = std::partition_point(
-      journal.begin(), journal.end(), [&](const JournalEntry& entry) { return entry.after_event < event; });
+  const auto later = std::partition_point(journal.begin(), journal.end(),
+                                          [&](const JournalEntry& one) { return one.after_event < event; });
   const bool in_past = event < simulation_.last_event() || later != journal.end();
   if (Result<void> room = check_room(); in_past && !room) return room;
-  const JournalEntry entry{event, action, at_us > simulation_.now_us() ? at_us : -1};
   if (Result<void> possible = simulation_.check_action(entry); !possible) return possible;
   if (in_past)
-    fork({.name = truncated_branch_name(describe_action(action, simulation_.state().world.config().names)),
+    fork({.name =
+              truncated_branch_name(describe_action(entry.action, simulation_.state().world.config().names)),
           .fork_event = event,
           .fork_us = fork_us,
           .inherited = static_cast<size_t>(later - journal.begin())});
@@ -90,6 +98,7 @@ bool Branches::undo() {
   if (undo_restores_rules()) return remove(current_);
   if (simulation_.journal().empty()) return false;
   std::vector<JournalEntry> journal = simulation_.journal();
+  while (journal.size() > 1 && journal.back().at_us == kWithPreviousAction) journal.pop_back();
   const uint64_t event = journal.back().after_event;
   journal.pop_back();
   uint64_t compute_to = event;

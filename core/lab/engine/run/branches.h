@@ -35,12 +35,14 @@ class Branches {
   /// Performs `action` after the current event, at `at_us` if that is later. In the past, this starts a
   /// branch, which is shown as forking at `fork_us`. An error changes nothing.
   Result<void> perform(const Action& action, TimeUs at_us, TimeUs fork_us);
+  /// Performs `action` after the current event, which must be an action. undo() takes back both.
+  Result<void> perform_with_previous(const Action& action);
   /// Plays `moves` on a new branch called `name`, from the current event. A move is an action, or else lets
   /// the next event happen; the first must be an action. An error changes nothing.
   Result<void> play(std::string_view name, const std::vector<std::optional<Action>>& moves);
   [[nodiscard]] bool can_undo() const { return !simulation_.journal().empty() || undo_restores_rules(); }
-  /// Takes back the current branch's last action. A branch with no other action of its own is removed, and
-  /// its parent becomes current.
+  /// Takes back the actions of the last choice on the current branch. A branch with no other action of its
+  /// own is removed, and its parent becomes current.
   bool undo();
 
   /// Continues `branch` where it was left. Returns false if it is current or does not exist.
@@ -60,6 +62,7 @@ class Branches {
   void reset();
 
  private:
+  Result<void> append(const JournalEntry& entry, TimeUs fork_us);
   [[nodiscard]] bool is_valid(const std::vector<Branch>& branches) const;
   /// Returns whether the current branch differs from its parent by its rules, and has no action of its own.
   [[nodiscard]] bool undo_restores_rules() const;

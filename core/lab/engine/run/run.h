@@ -98,6 +98,8 @@ class Run {
   /// Lets time pass until `at_us`, but not beyond the next event, and performs `action`. An earlier time
   /// means now. In the past, this starts a branch.
   Result<void> perform(const Action& action, TimeUs at_us = -1);
+  /// Performs `action` now, as a part of the same choice as the action that has just been performed.
+  Result<void> perform_with_previous(const Action& action) { return branches_.perform_with_previous(action); }
   bool can_undo() const { return branches_.can_undo(); }
   bool undo() { return branches_.undo(); }
   /// Replaces all branches with `journal`, and restarts at event 0. An error changes nothing.

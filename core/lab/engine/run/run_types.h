@@ -55,6 +55,9 @@ struct JournalEntry {
   TimeUs at_us = -1;  ///< at this time, which lies before the next event; -1: at the time of that event
   bool operator==(const JournalEntry&) const = default;
 };
+/// In place of JournalEntry::at_us: one choice of the user made this action and the one before it. No event is earlier than
+/// that time, so the entry plays as with -1, in every release.
+inline constexpr TimeUs kWithPreviousAction = 0;
 inline constexpr size_t kMaxJournalEntries = 2'000;  ///< of a run, and of a journal from outside
 
 /// One way that a run may go. Acting in the past starts a new one; all are kept.
