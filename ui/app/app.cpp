@@ -163,7 +163,7 @@ void App::apply(const AppCommand& command) {
 bool App::has_unsaved_work() {
   // A reload restores an exam only if it is in front.
   const bool has_hidden_exam = !exam_screen().in_front() && exam_screen().has_answers_to_hand_in();
-  return shell_.work.failed_count() > 0 || screens_.teachers.has_unsaved_work() || runs_.lab().has_unsaved_work() ||
+  return shell_.work.failed_count() > 0 || screens_.teachers.has_unsaved_work() || runs_.lab().model().has_unsaved_work() ||
          lesson_screen().has_votes() || has_hidden_exam;
 }
 
@@ -226,12 +226,12 @@ void App::run_changed() {
 
 void App::show_lab_view(Subject view) {
   if (runs_.holder() == ScreenId::lesson) open_lab();
-  if (runs_.holder() == ScreenId::lab) runs_.lab().show_linked_view(view);
+  if (runs_.holder() == ScreenId::lab) runs_.lab().model().show_linked_view(view);
   wake();
 }
 
 void App::follow_story(bool follows) {
-  if (runs_.holder() == ScreenId::lab) runs_.lab().set_following(follows);
+  if (runs_.holder() == ScreenId::lab) runs_.lab().model().subjects.set_follows(follows);
   wake();
 }
 
@@ -278,7 +278,7 @@ Settings App::settings() const {
   settings.letter_keys = shell_.letter_keys;
   settings.speed = runs_.lab().player().playback().speed;
   settings.lab = opener_.prefers_lab();
-  settings.hidden = runs_.lab().hidden_messages();
+  settings.hidden = runs_.lab().model().run_menu.hidden;
   settings.progress = shell_.progress;
   return settings;
 }
@@ -289,7 +289,7 @@ void App::use(const Settings& settings) {
   shell_.letter_keys = settings.letter_keys;
   runs_.lab().player().playback().speed = settings.speed;
   opener_.set_prefers_lab(settings.lab);
-  runs_.lab().hidden_messages() = settings.hidden;
+  runs_.lab().model().run_menu.hidden = settings.hidden;
   shell_.progress = settings.progress;
   synced_ = settings;
   wake();

@@ -91,7 +91,10 @@ class App {
   /// Shows a live cluster in the lab, beginning with its trace's header. The platform then feeds live_session().
   Result<void> open_live(const std::string& header) { return opener_.load_live(header); }
   /// Returns null unless the lab has a live cluster.
-  LiveSession* live_session() { return runs_.lab().live_session(); }
+  LiveSession* live_session() {
+    std::optional<LiveSession>& live = runs_.lab().model().live;
+    return live ? &*live : nullptr;
+  }
   /// A lesson that has not begun is taught from its first step; any other run is shown as `load` does.
   void open(std::unique_ptr<Run> run) { opener_.open(std::move(run)); }
   /// Loads one of the built-in scenarios by id; an error is shown as a card. Returns whether it worked.
@@ -126,13 +129,13 @@ class App {
   void play(bool on);
   bool playing() const { return runs_.player().playback().playing(); }
   TimeUs shown_us() const { return runs_.player().playback().shown_us(); }
-  void select_server(ServerId id) { runs_.lab().select_server(id); }
+  void select_server(ServerId id) { runs_.lab().model().select_server(id); }
   /// Returns the view in which the lab shows run(), or nothing for Everything and for other screens' runs.
-  std::optional<Subject> lab_view() const { return runs_.holder() == ScreenId::lab ? runs_.lab().view() : std::nullopt; }
+  std::optional<Subject> lab_view() const { return runs_.holder() == ScreenId::lab ? runs_.lab().model().view() : std::nullopt; }
   /// Shows run() in one of the lab's views, as a link does. If its protocol lacks the view, a notice says so.
   void show_lab_view(Subject view);
   /// Returns whether that view follows the story, or nothing if it does what a link would by default.
-  std::optional<bool> lab_follows() const { return lab_view() ? runs_.lab().chosen_following() : std::nullopt; }
+  std::optional<bool> lab_follows() const { return lab_view() ? runs_.lab().model().subjects.chosen_following() : std::nullopt; }
   void follow_story(bool follows);
   LabScreen& lab_screen() { return runs_.lab(); }
   /// Sets a breakpoint in the lab's run, as parse_breakpoint() reads it.

@@ -9,6 +9,7 @@
 #include "ui/app/navigator.h"
 #include "ui/app/run_owner.h"
 #include "ui/app/work_keeper.h"
+#include "ui/screens/lab/lab_export.h"
 #include "work/saved_run.h"
 
 namespace paxoscope::ui {
@@ -35,8 +36,8 @@ void Authoring::edit(std::unique_ptr<Run> run, std::optional<Draft> draft) {
 }
 
 Result<void> Authoring::edit_lab_run() {
-  if (runs_.lab().view()) {
-    const Result<Scenario> lesson = runs_.lab().make_story_lesson();
+  if (runs_.lab().model().view()) {
+    const Result<Scenario> lesson = make_story_lesson(runs_.lab().model());
     if (!lesson)
       return fail(concat("This story cannot be made into a lesson: ", lesson.error().text,
                          ". In Everything, you can choose the steps yourself."));
@@ -44,7 +45,7 @@ Result<void> Authoring::edit_lab_run() {
       runs_.keep_lab_run();
     });
   }
-  auto copy = runs_.lab().copy_for_author();
+  auto copy = copy_for_author(runs_.lab().model());
   if (!copy) return fail(copy.error().text);
   edit(std::move(*copy));
   return {};

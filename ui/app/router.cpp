@@ -49,7 +49,7 @@ void Router::go_to_lab() {
   }
   if (runs_.is_editing()) runs_.discard_editor_run();
   // The lesson may have moved on since the lab borrowed its run.
-  if (runs_.lab().borrows() && runs_.holder() != ScreenId::lab) return opener_.move_lesson_to_lab();
+  if (runs_.lab().model().borrows() && runs_.holder() != ScreenId::lab) return opener_.move_lesson_to_lab();
   navigator_.go_to(ScreenId::lab);
 }
 

@@ -102,7 +102,7 @@ void RunOpener::load(std::unique_ptr<Run> run, bool keeps_previous) {
   authoring_.finish();
   runs_.put_in_lab(std::move(run), keeps_previous);
   navigator_.go_to(ScreenId::lab);
-  if (!is_generated) runs_.lab().show_warnings();
+  if (!is_generated) runs_.lab().model().show_warnings();
   if (!runs_.is_lab_empty()) return;
   navigator_.go_to(ScreenId::home);
   navigator_.resume_at_current_run();
@@ -115,7 +115,7 @@ Result<void> RunOpener::load_builtin(std::string_view id) {
 void RunOpener::load_source(std::unique_ptr<RunSource> source) {
   load(nullptr);
   navigator_.go_to(ScreenId::lab);  // This comes first, because changing the screen dismisses notices.
-  runs_.lab().show_source(std::move(source));
+  runs_.lab().loader().show_source(std::move(source));
 }
 
 Result<void> RunOpener::load_live(const std::string& header) {
@@ -123,7 +123,7 @@ Result<void> RunOpener::load_live(const std::string& header) {
   auto recording = Recording::open({&file, 1});
   if (!recording) return tl::unexpected<Error>(recording.error());
   load(nullptr);
-  runs_.lab().show_live(std::move(*recording), header);
+  runs_.lab().loader().show_live(std::move(*recording), header);
   navigator_.go_to(ScreenId::lab);
   return {};
 }
@@ -131,7 +131,7 @@ Result<void> RunOpener::load_live(const std::string& header) {
 void RunOpener::load_still(StillFrame still) {
   load(nullptr);
   runs_.lesson().stop();
-  runs_.lab().show_still(std::move(still));
+  runs_.lab().loader().show_still(std::move(still));
   navigator_.go_to(ScreenId::lab);
 }
 
@@ -139,7 +139,7 @@ void RunOpener::load_solution_run(std::string_view claim) {
   std::unique_ptr<Run> run = screens_.solve.start_run(claim);
   if (!run) return;
   load(std::move(run));
-  runs_.lab().replay_actions();
+  runs_.lab().transport().replay_actions();
 }
 
 void RunOpener::load_sweep_run(const cmd::WatchSweepRun& command) {
@@ -161,7 +161,7 @@ void RunOpener::move_lesson_to_lab() {
   authoring_.finish();
   navigator_.go_to(ScreenId::lab);
   runs_.lend_lesson_to_lab();
-  runs_.lab().show_warnings();
+  runs_.lab().model().show_warnings();
 }
 
 }  // namespace paxoscope::ui

@@ -98,7 +98,7 @@ void SavedWork::restore_memo(std::string_view text) {
   std::optional<RunMemo> memo = read_run_memo(text);
   if (!memo || runs_.run() == nullptr || is_assignment(navigator_.location().screen)) return;
   // A link without actions has opened its lesson, possibly at the opening scene, which is another run.
-  if (runs_.holder() == ScreenId::lesson || runs_.lab().borrows()) {
+  if (runs_.holder() == ScreenId::lesson || runs_.lab().model().borrows()) {
     if (runs_.run()->event() != memo->event || memo->event == 0) runs_.lesson().go_to(1);
     opener_.move_lesson_to_lab();
     runs_.run()->seek(memo->event);

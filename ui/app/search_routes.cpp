@@ -11,7 +11,7 @@ namespace paxoscope::ui {
 namespace {
 
 void arrange_clock_example(LabScreen& lab) {
-  lab.present_clock_example();
+  lab.transport().present_clock_example();
 }
 
 void arrange_two_proposers(LabScreen& lab) {

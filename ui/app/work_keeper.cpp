@@ -38,7 +38,7 @@ Autosave::Lineage WorkKeeper::lineage_of(const Extent& now) const {
 }
 
 void WorkKeeper::begin_experiment() {
-  lab_openings_ = lab_.openings();
+  lab_openings_ = lab_.model().runs.openings();
   experiment_ = {};
   extent_ = {};
   prepared_.reset();
@@ -72,7 +72,7 @@ void WorkKeeper::begin_lesson() {
 }
 
 void WorkKeeper::save_experiment() {
-  if (lab_openings_ != lab_.openings()) return begin_experiment();
+  if (lab_openings_ != lab_.model().runs.openings()) return begin_experiment();
   const Run* run = lab_.player().simulator();
   if (run == nullptr) return;
   Result<WorkItem> item = save_run(*run, nullptr);
@@ -166,7 +166,7 @@ void WorkKeeper::follow_rename(const std::string& old_key, const std::string& ne
     if (Result<AssignmentForm> form = open_saved_assignment(*item)) designer_.design(std::move(*form));
     return;
   }
-  const bool is_in_lab = old_key == experiment_.key() && lab_openings_ == lab_.openings();
+  const bool is_in_lab = old_key == experiment_.key() && lab_openings_ == lab_.model().runs.openings();
   if (!is_in_lab && (old_key != lesson_.key() || author_.run() == nullptr)) return;
   Result<OpenedRun> opened = open_saved_run(*item);
   if (!opened) return;
@@ -175,7 +175,7 @@ void WorkKeeper::follow_rename(const std::string& old_key, const std::string& ne
     author_.resume(std::move(*draft));
     begin_lesson();
   } else {
-    lab_.show_renamed(std::move(opened->run));
+    lab_.loader().show_renamed(std::move(opened->run));
     begin_experiment();
   }
 }

@@ -99,7 +99,7 @@ void ClusterFollower::open_recording(std::string_view header) {
     return;
   }
   if (std::exchange(has_opened_, true))
-    app_.lab_screen().add_brief_notice("The live view has started a new recording.");
+    app_.lab_screen().model().add_brief_notice("The live view has started a new recording.");
   purpose_ = Need::events;
 }
 

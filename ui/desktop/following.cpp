@@ -91,7 +91,7 @@ Result<void> Following::update_cluster(std::unique_ptr<Cluster>& cluster) {
   }
   if (follower.is_finished()) {
     const std::string error = follower.error();
-    if (!error.empty() && follower.has_opened()) app_.lab_screen().end_live();
+    if (!error.empty() && follower.has_opened()) app_.lab_screen().model().live.reset();
     cluster.reset();
     return error.empty() ? Result<void>() : fail(error);
   }

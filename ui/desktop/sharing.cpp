@@ -100,7 +100,7 @@ void Sharing::reload() {
     return app_.wake();
   }
   const size_t skipped = reloaded->skipped_actions;
-  app_.lab_screen().show_reloaded(std::move(reloaded->run),
+  app_.lab_screen().loader().show_reloaded(std::move(reloaded->run),
                                   skipped != 0    ? concat("Reloaded the scenario, without ", skipped, " of your actions. Undo restores the previous run.")
                                   : had_own_setup ? "Reloaded the scenario, with the file's setup. Undo restores the previous run."
                                                   : "Reloaded the scenario.");
@@ -270,7 +270,7 @@ void Sharing::write_as(const std::string& path, const std::string& content) {
   if (!run) return app_.show_error(run.error().text);
   (*run)->seek_time(now_us);
   remember(**run, content, path);
-  app_.lab_screen().show_reloaded(std::move(*run), "Saved. Your actions are now the scenario's script.");
+  app_.lab_screen().loader().show_reloaded(std::move(*run), "Saved. Your actions are now the scenario's script.");
   app_.run_changed();
 }
 

@@ -18,7 +18,7 @@ void TraceFollower::take_lines(std::string_view lines, const std::string& clock)
   if (!obstacle_.empty()) return give_up(obstacle_, "A trace is still growing. ");
   LabScreen& lab = app_.lab_screen();
   if (!std::exchange(has_grown_, true)) {
-    LiveSession& session = lab.begin_live(*recording_, std::move(trace_));
+    LiveSession& session = lab.model().live.emplace(*recording_, std::move(trace_));
     session.set_headline("Following the file");
     // A user who has gone to some event stays there.
     if (recording_->event() != 0 && recording_->event() != recording_->last_event())
@@ -43,8 +43,8 @@ void TraceFollower::give_up(const std::string& reason, const char* outcome) {
   const std::string notice = concat(outcome, reason);  // `reason` may belong to the session that ends here.
   LabScreen& lab = app_.lab_screen();
   if (LiveSession* session = app_.live_session()) session->advance(lab.player());
-  lab.end_live();
-  lab.add_notice(notice);
+  lab.model().live.reset();
+  lab.model().add_notice(notice);
   recording_ = nullptr;
 }
 

@@ -7,6 +7,7 @@
 
 #include "analysis/story/demonstrations.h"
 #include "tests/ui/lab/lab_user.h"
+#include "ui/screens/lab/lab_export.h"
 
 namespace paxoscope::ui::subjects_test {
 
@@ -241,7 +242,7 @@ TEST_CASE("story lesson: each step of a demonstration has the picture that it ha
     INFO(std::string(demonstration.title));
     Lab lab;
     lab.press(demonstration.title);
-    const Scenario lesson = required(lab.app.lab_screen().make_story_lesson());
+    const Scenario lesson = required(make_story_lesson(lab.app.lab_screen().model()));
     std::map<std::string, std::string> pictures;
     for (; lab.find_ending("more step") || lab.find_ending("more steps"); lab.press("Next"))
       pictures.emplace(lab.headline(), picture_of(lab));

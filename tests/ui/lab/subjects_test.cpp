@@ -11,6 +11,7 @@
 #include "scenarios/builtin.h"
 #include "tests/ui/input.h"
 #include "tests/ui/lab/lab_user.h"
+#include "ui/screens/lab/lab_export.h"
 
 namespace paxoscope::ui::subjects_test {
 
@@ -116,7 +117,7 @@ TEST_CASE("subjects: Paxos and the register have their own start, demonstrations
         CHECK(headlines.size() <= 11);
         CHECK(lab.value("Row B").starts_with(storyline == Storyline::one_value ? "Promised: "
                                                                                : "Timestamp: 2·A"));
-        CHECK(lab.app.lab_screen().make_story_lesson());
+        CHECK(make_story_lesson(lab.app.lab_screen().model()));
         lab.change(cmd::Undo{});
       }
       lab.change(cmd::SetProtocol{"raft"});

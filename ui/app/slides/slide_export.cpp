@@ -53,7 +53,7 @@ Result<std::unique_ptr<SlideExport>> SlideExport::create(App& app) {
       slides->moments_.emplace(*run, run->scenario(), run->options(), !in_lms_package());
     bool animating = false;
     slides->view_ = lab.context_for(frame, animating).timeline_view;
-    slides->hidden_kinds_ = slides->hidden_ = lab.hidden_messages();
+    slides->hidden_kinds_ = slides->hidden_ = lab.model().run_menu.hidden;
   }
   uint64_t suggested = slides->seen_.event.number;
   // A comparison in the lab is about its outcome, which the latest messages do not explain.

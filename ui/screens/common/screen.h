@@ -73,6 +73,12 @@ class AppScreen {
 
   /// Returns a context for drawing `frame` with this screen's view state. Views set `animating`.
   Context context_for(const Frame& frame, bool& animating);
+  /// Handles a character that means the same on every screen. Returns whether it was one.
+  bool handle_common_key(unsigned character);
+  /// Closes the help card and the notice. Returns whether one was open.
+  bool dismiss_cards();
+  /// Discards the selection and everything that views remember. Call it when the run is replaced.
+  void reset_views();
 
  protected:
   /// Returns the content of the help card. The keys that work everywhere are added to it.
@@ -82,12 +88,6 @@ class AppScreen {
   Context begin_frame(const Frame& frame, bool& animating);
   /// Draws the notice in `notice_area`, then the help card, the bar's menu and the tooltip.
   void end_frame(Context& context, const Rect& notice_area, NoticePlace place = NoticePlace::top);
-  /// Handles a character that means the same on every screen. Returns whether it was one.
-  bool handle_common_key(unsigned character);
-  /// Closes the help card and the notice. Returns whether one was open.
-  bool dismiss_cards();
-  /// Discards the selection and everything that views remember. Call it when the run is replaced.
-  void reset_views();
   void send(Command command) { shell_.commands.push_back(std::move(command)); }
 
   Shell& shell_;

@@ -1,10 +1,15 @@
 #include "ui/screens/lab/lab_export.h"
 
+#include "analysis/story/story_slides.h"
+#include "base/text.h"
 #include "engine/debug/diagnosis.h"
 #include "engine/export/diagrams.h"
 #include "engine/export/trace.h"
 #include "engine/recording/live_trace.h"
 #include "engine/run/experiment_file.h"
+#include "lesson/story_lesson.h"
+#include "trace/text_pool.h"
+#include "ui/screens/lab/lab_model.h"
 #include "ui/screens/lesson/host/handout.h"
 #include "ui/views/figures/figure.h"
 #include "ui/views/figures/focus_figure.h"
@@ -59,6 +64,39 @@ Result<std::string> export_text(ShareKind kind, const Frame& frame, Run* run, co
 std::string export_view(const Frame& frame, StepView view, const Selection& selection) {
   const FutureLife* life = selected_life(frame.observation, selection);
   return figure_svg(frame, focus_figure(frame, {.focus = {view, life != nullptr ? life->id : ""}}));
+}
+
+Result<std::unique_ptr<Run>> copy_for_author(const LabModel& lab) {
+  if (lab.runs.current() == nullptr) return fail("Only a simulated run can be made into a lesson.");
+  RunOptions options = lab.runs.current()->options();
+  options.right = RightSide{kNobody};
+  return lab.runs.copy(options);
+}
+
+Result<Scenario> make_story_lesson(const LabModel& lab) {
+  if (lab.runs.current() == nullptr) return fail("Only a simulated run can be made into a lesson.");
+  return lab.runs.copy(current_options(*lab.runs.current())).and_then([&](const std::unique_ptr<Run>& copy) {
+    return story_slides(*copy, lab.subjects.choice(), lab.comparison.names())
+        .and_then([&](std::vector<ToldMoment> slides) { return story_lesson(*copy, std::move(slides)); });
+  });
+}
+
+void share_from_lab(LabModel& lab, const cmd::Share& command) {
+  if (command.kind == ShareKind::command_line) {
+    lab.shell.notice.dismiss();
+    lab.add_notice(concat("Run this in your terminal: `", traces::without_markup(command.text), "`"));
+  }
+  if (!command.text.empty()) return lab.shell.share({command.kind, command.text});
+  if (lab.shell.bar.on_white) use_theme(ThemeName::light);  // The next frame sets its own theme again.
+  const Frame frame = lab.frame();
+  if (command.kind == ShareKind::logs_svg && lab.shell.bar.exports_figure)
+    return lab.shell.share({command.kind, export_view(frame, lab.shell.bar.figure, lab.selection)});
+  const auto text = export_text(command.kind, frame, lab.player.simulator(), lab.timeline_view,
+                                lab.borrows() ? lab.runs.borrowed()->scenario() : frame.scenario);
+  if (!text) return lab.shell.notice.show_error(text.error().text);
+  const Run* run = lab.player.simulator();
+  const bool is_own = run != nullptr && (!run->journal().empty() || run->scenario().topic == kOwnTopic);
+  lab.shell.share({command.kind, *text, is_own ? experiment_title(*run) : ""});
 }
 
 }  // namespace paxoscope::ui
