@@ -6,17 +6,17 @@
 namespace paxoscope::ui {
 
 TEST_SUITE("questions on the screen") {
-  constexpr char kQuestion[] = "Question";
+  constexpr char kQuestion[] = "Which server will become leader next?";
 
   TEST_CASE("a right answer is told with its reason and counted; a second one is not taken") {
     Shown shown("quorum-loss", 3, 1440);
-    CHECK(shown.value(kQuestion) == "Which server will become leader next?");
+    CHECK(shown.find(kQuestion) != nullptr);
     CHECK(shown.find("Outcome") == nullptr);
     shown.press("Answer: A");
     CHECK(shown.value("Answer: A") == "your answer, correct");
-    CHECK(shown.value("Outcome") == "**Correct.** Only A is quorum-connected.");
+    CHECK(shown.value("Outcome") == "Correct. Only A is quorum-connected.");
     CHECK(shown.value("Predictions") == "1 of 1 correct");
-    CHECK(shown.app.semantics().live() == "Correct. only A is quorum-connected");
+    CHECK(shown.app.semantics().live() == "Correct. Only A is quorum-connected.");
     shown.press("Answer: B");
     CHECK(shown.value("Answer: B") == "");
     CHECK(shown.value("Predictions") == "1 of 1 correct");
@@ -36,7 +36,7 @@ TEST_SUITE("questions on the screen") {
     shown.press("Answer: C");
     CHECK(shown.value("Answer: C") == "your answer, incorrect");
     CHECK(shown.value("Answer: A") == "correct");
-    CHECK(shown.value("Outcome") == "**Not quite.** The answer is: A. Only A is quorum-connected.");
+    CHECK(shown.value("Outcome") == "Not quite. The answer is: A. Only A is quorum-connected.");
     CHECK(shown.value("Predictions") == "0 of 1 correct");
   }
 

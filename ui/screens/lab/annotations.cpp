@@ -2,8 +2,9 @@
 
 #include <algorithm>
 
-#include "base/text.h"
 #include "engine/run/run.h"
+#include "ui/views/common/sentence.h"
+#include "ui/views/tools/script/predict.h"
 
 namespace paxoscope::ui {
 
@@ -49,13 +50,9 @@ std::string Predictions::answer(const Run& run, size_t step, size_t choice) {
   if (std::any_of(answers_.begin(), answers_.end(),
                   [&](const GivenAnswer& given) { return given.step == step; }))
     return {};
-  const std::optional<size_t> right = right_answer(run, step);
-  answers_.push_back({step, choice, right});
+  answers_.push_back({step, choice, right_answer(run, step)});
   judged_journal_ = run.journal();
-  if (!right) return "This run does not answer the question.";
-  const Answer& correct = run.lesson()[step].question->answers[*right];
-  return *right == choice ? "Correct. " + correct.because
-                          : concat("Not quite. The answer is ", correct.words, ". ", correct.because);
+  return spoken(script_question(*run.lesson()[step].question, &answers_.back()).verdict());
 }
 
 void Predictions::refresh(const Run& run) {

@@ -2,10 +2,9 @@
 #pragma once
 
 #include <optional>
-#include <vector>
 
 #include "analysis/story/prediction.h"
-#include "ui/screens/lesson/parts.h"
+#include "ui/views/common/question.h"
 
 namespace paxoscope::ui {
 
@@ -35,8 +34,8 @@ class ClassVote {
   /// Shows, reveals or hides the votes, as far as the story has moved.
   void follow(const Place& place);
 
-  [[nodiscard]] bool is_shown() const { return shown_.has_value(); }
-  [[nodiscard]] bool is_open() const { return shown_ && shown_->asked.open; }
+  [[nodiscard]] bool is_shown() const { return !poll_.present.asked.options.empty(); }
+  [[nodiscard]] bool is_open() const { return is_shown() && poll_.present.asked.open; }
   /// Returns whether hands have been counted for a question whose answer has not been revealed.
   [[nodiscard]] bool has_pending_votes() const;
   /// Counts hands as a lesson does. Returns whether the key was meant for the vote.
@@ -48,7 +47,6 @@ class ClassVote {
     Prediction prediction;
     Place asked_at;
     std::optional<Place> revealed_at = {};
-    Asked asked = {};
     bool is_closed = false;
 
     [[nodiscard]] bool covers(const Place& place) const {
@@ -56,10 +54,7 @@ class ClassVote {
     }
   };
 
-  void hide();
-
-  std::optional<Vote> shown_;
-  std::vector<Vote> hidden_;  ///< The other votes that have hands, the latest first.
+  Poll<Vote> poll_;
 };
 
 }  // namespace paxoscope::ui

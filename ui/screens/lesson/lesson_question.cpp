@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 #include "base/text.h"
 #include "lesson/draft.h"
@@ -9,23 +10,13 @@
 namespace paxoscope::ui {
 
 void LessonQuestion::switch_votes_to(const Question* question, bool may_be_copy) {
-  asked_.stop_typing();
-  if (asked_.all_hands() > 0) tallies_.insert(tallies_.begin(), {voted_on_, asked_});
-  asked_ = {};
-  voted_on_ = question;
-  if (question == nullptr) return;
-  const auto own = std::find_if(tallies_.begin(), tallies_.end(),
-                                [&](const Tally& tally) { return tally.question == question; });
-  if (own != tallies_.end()) {
-    asked_ = std::move(own->asked);
-    tallies_.erase(own);
-    return;
-  }
+  if (poll_.take_up([&](const auto& tally) { return tally.origin == question; })) return;
+  poll_.present.origin = question;
+  if (question == nullptr || !may_be_copy) return;
   // A lesson may reveal the answer with a copy of the question.
-  const auto original = std::find_if(tallies_.begin(), tallies_.end(), [&](const Tally& tally) {
-    return tally.asked.words == question->words;
-  });
-  if (may_be_copy && original != tallies_.end()) asked_ = original->asked;
+  const auto original = std::find_if(poll_.others.begin(), poll_.others.end(),
+                                     [&](const auto& tally) { return tally.asked.words == question->words; });
+  if (original != poll_.others.end()) asked() = original->asked;
 }
 
 void LessonQuestion::read(const LessonPlay& play, bool lecture) {
@@ -50,9 +41,10 @@ void LessonQuestion::read(const LessonPlay& play, bool lecture) {
   }
   if (question != posed_) posed_ = nullptr;
   waiting_ = has_own_slide && posed_ == nullptr ? std::exchange(question, nullptr) : nullptr;
-  if (question != voted_on_)
+  if (question != poll_.present.origin)
     switch_votes_to(question, play.question() == nullptr && !is_from_editor(play.scenario()));
-  asked_.open = question != nullptr && play.question() != nullptr;
+  Asked& asked = poll_.present.asked;
+  asked.open = question != nullptr && play.question() != nullptr;
   reveals_here_ = false;
   if (question == nullptr) return;
   if (play.place() != LessonPlace::last_question) {
@@ -62,17 +54,13 @@ void LessonQuestion::read(const LessonPlay& play, bool lecture) {
                     ((has_own_slide && question->judged <= 1) || judging >= steps.size() ||
                      steps[judging].question != nullptr);
   }
-  // A concept question is the title already.
-  asked_.words = play.place() == LessonPlace::last_question ? "" : question->words;
-  asked_.about = question->about;
-  asked_.entry = question->entry;
-  asked_.options.resize(question->answers.size());
-  for (size_t i = 0; i < question->answers.size(); ++i) asked_.options[i].words = question->answers[i].words;
-  asked_.given = play.given();
-  asked_.right = asked_.open ? std::optional<size_t>() : play.right();
-  const std::optional<size_t> told = asked_.given ? asked_.given : asked_.right;
-  asked_.because = !asked_.open && told ? question->answers[*told].because : "";
-  if (!asked_.open) asked_.stop_typing();
+  asked.read(*question);
+  if (play.place() == LessonPlace::last_question) asked.words.clear();  // It is the title already.
+  asked.given = play.given();
+  asked.right = asked.open ? std::optional<size_t>() : play.right();
+  const std::optional<size_t> told = asked.given ? asked.given : asked.right;
+  asked.because = !asked.open && told ? question->answers[*told].because : "";
+  if (!asked.open) asked.stop_typing();
 }
 
 }  // namespace paxoscope::ui

@@ -3,10 +3,9 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "lesson/play.h"
-#include "ui/screens/lesson/parts.h"
+#include "ui/views/common/question.h"
 
 namespace paxoscope::ui {
 
@@ -30,28 +29,21 @@ class LessonQuestion {
   void pose() { posed_ = waiting_; }
 
   /// It has no options if nothing is asked or revealed.
-  [[nodiscard]] const Asked& asked() const { return asked_; }
-  Asked& asked() { return asked_; }
+  [[nodiscard]] const Asked& asked() const { return poll_.present.asked; }
+  Asked& asked() { return poll_.present.asked; }
   [[nodiscard]] const JudgedAnswer& judged() const { return judged_; }
   /// Returns whether no later step can show the answer, so that a lecture shows it here.
   [[nodiscard]] bool reveals_here() const { return reveals_here_; }
-  [[nodiscard]] bool accepts(size_t option) const { return asked_.open && option < asked_.options.size(); }
+  [[nodiscard]] bool accepts(size_t option) const { return asked().open && option < asked().options.size(); }
 
-  [[nodiscard]] bool has_votes() const { return asked_.all_hands() > 0 || !tallies_.empty(); }
+  [[nodiscard]] bool has_votes() const { return asked().all_hands() > 0 || !poll_.others.empty(); }
 
  private:
-  struct Tally {
-    const Question* question = nullptr;
-    Asked asked;
-  };
-
-  /// Puts the present question's votes aside, and takes up those of `question`, which may be null.
+  /// Sets the present question's votes aside, and takes up those of `question`, which may be null.
   void switch_votes_to(const Question* question, bool may_be_copy);
 
-  Asked asked_;
+  Poll<const Question*> poll_;
   JudgedAnswer judged_;
-  const Question* voted_on_ = nullptr;
-  std::vector<Tally> tallies_;  ///< The other questions that have votes, the latest first.
   const Question* waiting_ = nullptr;
   const Question* posed_ = nullptr;
   bool reveals_here_ = false;

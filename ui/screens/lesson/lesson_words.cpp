@@ -43,7 +43,7 @@ std::string lesson_values(const LessonPlay& play, const Observation& seen, const
 std::string lesson_announcement(const ShownLesson& lesson) {
   const Asked& asked = lesson.question.asked();
   if ((lesson.is_at(LessonPlace::last_question) || lesson.reveals_here()) && !asked.open && asked.right)
-    return concat("The answer is: ", spoken(asked.options[*asked.right].words), ". ", spoken(asked.because));
+    return spoken(asked.verdict());
   if (lesson.is_at(LessonPlace::task) && lesson.play.judged() != LessonPlay::Judged::open)
     return spoken(lesson_sentence(lesson));
   std::string said;

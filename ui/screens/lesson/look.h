@@ -10,6 +10,8 @@
 #include "ui/kit/draw.h"
 #include "ui/kit/view.h"
 #include "ui/views/cluster/cluster_view.h"
+#include "ui/views/common/question.h"
+#include "ui/views/common/sentence.h"
 #include "ui/views/logs/entry_focus.h"
 #include "ui/views/logs/log_view.h"
 
@@ -72,29 +74,13 @@ struct LessonLook {
   bool ballots = false;                ///< Each server's ballot or term is written on it.
   const Emphasis* emphasis = nullptr;  ///< See LessonPlay::emphasis().
   bool client_status = true;           ///< A comparison shows the outcome of the last request.
-};
 
-/// Wrapped words with **bold** and `code`, in lines of even length.
-struct SentenceStyle {
-  float css_size, css_line;
-  ImU32 colour;
-  bool title = false;  ///< all bold; code is a log cell, framed in `frame`
-  ImU32 frame = 0;
-  Align align = Align::centre;
-  bool stale = false;  ///< the run moves on from where they were true
+  /// A question's options are drawn in the lesson's sizes.
+  operator OptionStyle() const {
+    return {sizes.option_words, sizes.option, sizes.option_pitch, form == LessonForm::phone ? 16.0f : 0.0f,
+            form == LessonForm::lecture};
+  }
 };
-/// Where a word of a sentence stands: its letters, without what follows them.
-struct WordSpot {
-  std::string word;  ///< in lower case
-  Rect rect;
-};
-/// Returns the height used. `list` may be null to measure; then `spots` stays as it is.
-float sentence(Canvas* list, ImVec2 top_left, float width, const SentenceStyle& style, std::string_view words,
-               std::vector<WordSpot>* spots = nullptr);
-/// Returns `style`, made smaller if necessary (by at most a third) so that `words` are at most `max_height` high.
-SentenceStyle fitted(SentenceStyle style, float width, float max_height, std::string_view words);
-/// What readers hear: the words without their marks.
-std::string spoken(std::string_view words);
 
 /// Returns the frame from which the views draw this look.
 Frame frame_of(const Context& context, const LessonLook& look);

@@ -1,4 +1,4 @@
-// What is pressed in a lesson: its bar, its foot, the options of a question, the tools of a task.
+// What is pressed in a lesson: its bar, its foot, the tools of a task.
 #pragma once
 
 #include <string>
@@ -22,61 +22,6 @@ struct BigButton {
 bool big_button(Context& context, const Rect& rect, const BigButton& what);
 /// As wide as its words ask for, with this much room at both sides.
 float width_of(const BigButton& what, float css_room);
-
-/// What was asked, what a person or a room said, and what the run said.
-struct Asked {
-  std::string words;
-  struct Option {
-    std::string words;
-    uint32_t hands = 0;
-  };
-  std::vector<Option> options;
-  std::optional<size_t> given, right;
-  std::string because;  ///< of the one that was given, else of the right one
-  bool open = true;
-  Topics about = {};         ///< Question::about
-  std::string entry = {};    ///< Question::entry
-  size_t typing = SIZE_MAX;  ///< the count that a person types
-  /// Options have numbers as keys, unless they are numbers themselves.
-  bool numbered() const {
-    for (const Option& option : options)
-      if (option.words.find_first_not_of("0123456789") == std::string::npos) return false;
-    return true;
-  }
-  /// The option that this key stands for: the number itself before the place in the list.
-  size_t option_of(unsigned digit) const {
-    const size_t place = digit - '1';
-    if (numbered()) return place;
-    for (size_t i = 0; i < options.size(); ++i)
-      if (options[i].words.size() == 1 && options[i].words[0] == static_cast<char>(digit)) return i;
-    const bool number =
-        place < options.size() && options[place].words.find_first_not_of("0123456789") == std::string::npos;
-    return number ? SIZE_MAX : place;
-  }
-  uint32_t all_hands() const {
-    uint32_t sum = 0;
-    for (const Option& option : options) sum += option.hands;
-    return sum;
-  }
-  /// Counts one vote more, or one less, if the question is open and has the option.
-  void vote(size_t option, bool more);
-  /// Returns whether the lecturer is typing an option's number of votes.
-  bool is_typing() const { return typing != SIZE_MAX; }
-  /// These two require is_typing().
-  void type_digit(unsigned digit);
-  void erase_digit() { options[typing].hands /= 10; }
-  void stop_typing() { typing = SIZE_MAX; }
-};
-/// Returns the digit whose key gives `character` with Shift, or 0.
-int digit_with_shift(unsigned character);
-/// The question over its options (a lecture has it as its title), and their height.
-float options_height(const LessonLook& look, const Asked& asked, float width);
-/// Returns the option that was pressed. A press on a count of a lecture sets `typing`.
-std::optional<size_t> draw_options(Context& context, const Rect& area, const LessonLook& look, Asked& asked);
-
-/// Draws the options in one row that fills `row`, each as wide as its text needs.
-std::optional<size_t> draw_option_row(Context& context, const Rect& row, const LessonLook& look,
-                                      Asked& asked);
 
 /// Tools, what they are used on, and what is free.
 struct ToolBox {

@@ -171,16 +171,13 @@ void LessonScreen::choose(size_t option) {
 // --- keys and presses
 
 LessonScreen::Wish LessonScreen::take_keys(TopBarView& bar) {
-  if (question_.asked().is_typing() && key_pressed(ImGuiKey_Backspace)) question_.asked().erase_digit();
-  if (key_pressed(ImGuiKey_Enter)) question_.asked().stop_typing();
+  question_.asked().take_typing_keys();
   if (key_pressed(ImGuiKey_Escape) && bar.menu == TopMenu::none) {
     if (bar.help_open)
       bar.help_open = false;
     else if (what_if_)
       what_if_->disarm() ? void() : end_what_if();
-    else if (question_.asked().is_typing())
-      question_.asked().stop_typing();
-    else if (!task_.tools().picker.cancel())
+    else if (!question_.asked().stop_typing() && !task_.tools().picker.cancel())
       set_lecture(false);
   }
   if (what_if_) return what_if_->take_keys(), Wish::none;
@@ -203,17 +200,10 @@ bool LessonScreen::take_character(unsigned character, bool shift, bool letters, 
   }
   if (lecture_ && letters && (character == 'w' || character == 'W'))
     return what_if_ ? end_what_if() : begin_what_if(), true;
-  // Votes and answers wait with the lesson.
-  if (what_if_ && (character < 'A' || digit_with_shift(character) != 0)) return false;
-  if (const int number = digit_with_shift(character); number != 0 && lecture_ && question_.asked().open)
-    return question_.asked().vote(static_cast<size_t>(number - 1), false), true;
-  if (character >= '0' && character <= '9') {
-    if (question_.asked().is_typing())
-      question_.asked().type_digit(character - '0');
-    else
-      choose(question_.asked().option_of(character));
-    return true;
-  }
+  // During "What if…", votes wait with the lesson.
+  if (lecture_ && !what_if_ && question_.asked().take_vote_key(character)) return true;
+  if (!lecture_ && character >= '0' && character <= '9')
+    return choose(question_.asked().option_of(character)), true;
   if (!letters) return false;
   switch (character) {
     case 'n':

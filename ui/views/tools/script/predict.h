@@ -2,9 +2,12 @@
 #pragma once
 
 #include "ui/kit/view.h"
+#include "ui/views/common/question.h"
 
 namespace paxoscope::ui {
 
+/// Returns a step's question, which is open while `mine` is null.
+Asked script_question(const Question& question, const GivenAnswer* mine);
 /// The step at this position asks something, and an answer can be given.
 bool asks(const Frame& frame, int step);
 /// Of the card, device pixels, for a card of this width.

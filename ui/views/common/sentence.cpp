@@ -1,4 +1,6 @@
 // Words of a lesson: as few lines as fit, all of them about as long.
+#include "ui/views/common/sentence.h"
+
 #include <algorithm>
 
 #include "base/ascii.h"
@@ -6,7 +8,6 @@
 #include "engine/file/emphasis.h"
 #include "engine/file/lesson_text.h"
 #include "ui/kit/glyphs/line_breaks.h"
-#include "ui/screens/lesson/look.h"
 
 namespace paxoscope::ui {
 namespace {
