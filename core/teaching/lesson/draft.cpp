@@ -119,9 +119,11 @@ ToldMoment told_of(const DraftCard& card, const Run& run) {
   std::vector<std::string> claims = card.logs;
   if (tells_story(run.scenario())) {
     // The editor has no field for a view, so a card takes that of the story's step at or before it.
+    // A comparison that follows its story has none.
+    const std::vector<ScenarioStep>& steps = run.scenario().steps;
+    const bool has_views = std::any_of(steps.begin(), steps.end(), [](const ScenarioStep& one) { return one.view.has_value(); });
     for (const LessonStep& original : run.lesson())
-      if (original.reached && original.event <= card.event && run.beside() == nullptr)
-        step.view = original.focus.view;
+      if (original.reached && original.event <= card.event && has_views) step.view = original.focus.view;
   } else {
     claim_values(step.text, card.seen, claims);
   }

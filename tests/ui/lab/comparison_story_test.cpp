@@ -2,12 +2,17 @@
 #include <doctest/doctest.h>
 
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "analysis/story/demonstrations.h"
+#include "analysis/story/story_slides.h"
+#include "lesson/draft.h"
+#include "lesson/story_lesson.h"
 #include "tests/ui/lab/lab_user.h"
 #include "ui/screens/lab/lab_export.h"
+#include "ui/screens/player/lesson_story.h"
 
 namespace paxoscope::ui::subjects_test {
 
@@ -179,24 +184,21 @@ TEST_CASE("vote: the lab keeps the hands when the lecturer goes back, or closes 
 
 TEST_CASE("story lesson: an action after the last step leaves an earlier vote marked") {
   Lab lab(1440, 900);
-  for (const char* label :
-       {"Crash the leader", "Make a lesson of this story", "Step 3", "Step 4", "Ask the class"})
+  for (const char* label : {"Crash the leader", "Make a lesson of this story", "Ask the class"})
     lab.press(label);
   press_key(lab, ImGuiKey_End);
-  for (const char* label : {"Crash", "Server B", "Jump to start", "Step 2", "Step 3", "Step 4"})
-    lab.press(label);
+  for (const char* label : {"Crash", "Server B", "Jump to start", "Step 1"}) lab.press(label);
   CHECK(lab.find("Mark as correct: answer 1")->state == 1);
 }
 
 TEST_CASE("story lesson: one click makes a step of each, and another one adds a vote") {
   Lab lab(1440, 900);
   for (const char* label : {"Crash the leader", "Make a lesson of this story"}) lab.press(label);
-  for (const char* label : {"Step 3", "Step 4"}) lab.press(label);
-  CHECK(lab.value("Title of step 4") == "Server A crashes");
+  CHECK(lab.value("Title of step 1") == "Server A crashes");
   lab.press("Ask the class");
   CHECK(lab.value("Question") == "If nobody acts, what becomes of the entry z=3?");
   CHECK(lab.find("Mark as correct: answer 1")->state == 1);
-  for (const char* label : {"Crash", "Server B", "Step 4"}) lab.press(label);
+  for (const char* label : {"Crash", "Server B", "Step 1"}) lab.press(label);
   CHECK(lab.find("Mark as correct: answer 1")->state == 0);
   lab.press("Undo the last change");
   CHECK(lab.find("Mark as correct: answer 1")->state == 1);
@@ -207,22 +209,71 @@ TEST_CASE("story lesson: one click makes a step of each, and another one adds a 
 TEST_CASE(
     "story lesson: a vote is judged at the step that shows its answer, and another vote at another step") {
   Lab lab(1440, 900);
-  for (const char* label : {"Crash the leader", "Make a lesson of this story", "Step 3", "Step 4",
-                            "Ask the class", "Step 5", "Ask the class", "Try it"})
+  for (const char* label : {"Crash the leader", "Make a lesson of this story", "Ask the class", "Step 2",
+                            "Ask the class", "Try it"})
     lab.press(label);
   const std::vector<LessonStep> steps = lab.app.run()->lesson();
   const auto judging = [&](size_t asked) {
     REQUIRE(steps[asked].question != nullptr);
     return asked + steps[asked].question->judged;
   };
-  CHECK(steps[judging(3)].title.find("decides") != std::string::npos);
-  CHECK(judging(4) != judging(3));
+  CHECK(steps[judging(0)].title.find("decides") != std::string::npos);
+  CHECK(judging(1) != judging(0));
 
   // The question takes the heading in a lecture, so the step's title begins its text.
   lab.press("Lecture");
   for (int presses = 0; !lab.says("E decides z=3 at index 3."); press_key(lab, ImGuiKey_PageDown))
     REQUIRE(++presses < 20);
   CHECK(lab.headline() == "If nobody acts, what becomes of the entry z=3?");
+}
+
+TEST_CASE("story lesson: a vote is revealed at the step at which the lab reveals it") {
+  Lab lab(1440, 900);
+  lab.press("A longer log loses");
+  lab.press("Lecture mode");
+  lab.type('k');
+  size_t presses = 0;
+  for (; lab.value("Answer: It is deleted or replaced") != "correct"; ++presses) {
+    REQUIRE(presses < 20);
+    press_key(lab, ImGuiKey_PageDown);
+  }
+  for (size_t i = 0; i < presses; ++i) press_key(lab, ImGuiKey_PageUp);
+  lab.type('q');
+  for (const char* label : {"Make a lesson of this story", "Ask the class", "Try it"}) lab.press(label);
+  const std::vector<LessonStep> steps = lab.app.run()->lesson();
+  REQUIRE(steps[0].question != nullptr);
+  CHECK(steps[0].question->judged == presses);
+}
+
+TEST_CASE("story lesson: it begins where its demonstration opens, with the introduction") {
+  for (const Demonstration& demonstration : demonstrations().subspan(1)) {
+    INFO(std::string(demonstration.title));
+    Lab lab;
+    lab.press(demonstration.title);
+    const std::string headline = lab.headline();
+    lab.app.open(required(Run::create(required(make_story_lesson(lab.app.lab_screen().model())), {})));
+    lab.settle();
+    CHECK(lab.headline() + "." == headline);
+    CHECK(lab.says(demonstration.script(5).introduction.c_str()));
+  }
+}
+
+TEST_CASE("story lesson: a comparison keeps the chosen tab, also after the editor has saved it") {
+  for (const Subject subject : {Subject::election, Subject::logs}) {
+    const std::unique_ptr<Run> run =
+        start_demonstration(demonstrations()[3], {.protocol = "raft", .seed = 1, .switches_off = {}});
+    RunOptions options = run->options();
+    options.right = RightSide{"vr"};
+    const std::unique_ptr<Run> both = required(Run::create(run->scenario(), options));
+    const Scenario made =
+        required(story_lesson(*both, required(story_slides(*both, {.subject = subject}, {"Raft", "VR"}))));
+    const std::unique_ptr<Run> edited = required(Run::create(made, {}));
+    const std::unique_ptr<Run> saved =
+        required(Run::create(required(Draft::of(*edited).lesson(*edited)), {}));
+    const std::unique_ptr<LessonStory> story = LessonStory::of(*saved);
+    REQUIRE(story != nullptr);
+    CHECK(story->view().player().choice().subject == subject);
+  }
 }
 
 /// Returns the accessible text of the logs, of the table's rows, and of what the step has changed in them.
@@ -251,7 +302,7 @@ TEST_CASE("story lesson: each step of a demonstration has the picture that it ha
     lab.app.open(required(Run::create(lesson, {})));
     lab.settle();
     for (; lab.headline() != "How it ends"; lab.press("Next")) {
-      // A lesson's title has no full stop. Its first steps may show how the demonstration's start came about.
+      // A lesson's title has no full stop.
       const auto in_lab = pictures.find(lab.headline() + ".");
       if (in_lab == pictures.end()) continue;
       CHECK(picture_of(lab) == in_lab->second);

@@ -144,10 +144,10 @@ test('a story becomes a lesson with two remarks and a vote, and a new browser pr
   let link;
   await withPage({hash: '#lab', permissions: ['clipboard-read', 'clipboard-write']}, async (page, tools) => {
     const {write} = author(page, tools);
-    await tools.pressAll('Crash the leader', 'Make a lesson of this story', 'Remove step 1', 'Step 2', 'Remove step 2', 'Step 2');
-    await write('Text of step 2', ' Watch B. ');
-    await tools.pressAll('Ask the class', 'Step 3');
-    await write('Text of step 3', ' Nobody votes. ');
+    await tools.pressAll('Crash the leader', 'Make a lesson of this story', 'Step 2', 'Remove step 2', 'Step 1');
+    await write('Text of step 1', ' Watch B. ');
+    await tools.pressAll('Ask the class', 'Step 2');
+    await write('Text of step 2', ' Nobody votes. ');
     await tools.pressAll('Share the lesson', 'Copy a link for students');
     link = await until(() => page.evaluate(() => navigator.clipboard.readText()), 'the link is copied');
   });

@@ -13,16 +13,27 @@
 
 namespace paxoscope::ui {
 
-std::unique_ptr<LessonStory> LessonStory::of(const Run& lesson) {
+namespace {
+
+ComparedMoment moment_without_pauses(const Run& lesson) {
+  return {0,
+          {event_without_pauses(lesson),
+           lesson.beside() != nullptr ? event_without_pauses(*lesson.beside()) : 0}};
+}
+
+}  // namespace
+
+std::optional<UnnarratedRun> without_narration(const Run& lesson) {
   if (!tells_story(lesson.scenario()) || subjects_of(&lesson) == nullptr || lesson.lesson().empty())
-    return nullptr;
+    return std::nullopt;
   const auto copy = Run::create(lesson.scenario(), lesson.options());
-  if (!copy || !(*copy)->load_journal(lesson.journal())) return nullptr;
+  if (!copy || !(*copy)->load_journal(lesson.journal())) return std::nullopt;
   Run& played = **copy;
-  StepChoice choice;
+  UnnarratedRun plain;
   for (size_t step = 0; step < lesson.lesson().size(); ++step) {
     play_to_step(played, step);
-    if (played.beside() == nullptr) choice.events.push_back(event_without_pauses(played));
+    plain.steps.push_back(moment_without_pauses(played));
+    if (played.beside() == nullptr) plain.choice.events.push_back(event_without_pauses(played));
   }
   if (!lesson.journal().empty())
     played.seek(std::max(played.event(), lesson.journal().back().after_event + 1));
@@ -30,16 +41,30 @@ std::unique_ptr<LessonStory> LessonStory::of(const Run& lesson) {
   scenario.lesson.reset();
   scenario.topic = kOwnTopic;
   auto experiment = start_run(scenario, {});
-  if (!experiment) return nullptr;
+  if (!experiment) return std::nullopt;
+  plain.run = std::move(*experiment);
   // A comparison's step pauses just after its events.
-  choice.first_us = std::max<TimeUs>(played.timeline().event_times_us[played.lesson().front().event] - 1, 0);
-  return std::unique_ptr<LessonStory>(new LessonStory(std::move(*experiment), choice));
+  plain.choice.first_us =
+      std::max<TimeUs>(played.timeline().event_times_us[played.lesson().front().event] - 1, 0);
+  // A comparison names a view only if it keeps to that one.
+  for (const ScenarioStep& step : lesson.scenario().steps)
+    if (step.view && played.beside() != nullptr)
+      plain.choice.subject = subject_of(*step.view).value_or(Subject::logs);
+  if (plain.choice.subject && find_subject(*subjects_of(&lesson), *plain.choice.subject) == nullptr)
+    plain.choice.subject.reset();
+  return plain;
+}
+
+std::unique_ptr<LessonStory> LessonStory::of(const Run& lesson) {
+  std::optional<UnnarratedRun> plain = without_narration(lesson);
+  return std::unique_ptr<LessonStory>(plain ? new LessonStory(std::move(plain->run), plain->choice)
+                                            : nullptr);
 }
 
 void LessonStory::follow(const Run& lesson) {
   StoryPlayer& player = view_.player();
   const StoryPlayer::Seek seek = std::bind_front(seek_moment, std::ref(*experiment_));
-  seek({0, {event_without_pauses(lesson), player.sides() == 2 ? event_without_pauses(*lesson.beside()) : 0}});
+  seek(moment_without_pauses(lesson));
   player.advance();
   StepView view = StepView::logs;
   bool is_last = false;
@@ -70,7 +95,8 @@ void LessonStory::choose_subject(StepView view) {
   // Without ballot leader election, a file has one view for an election and the leader change after it.
   const StoryStep* step = player.current();
   const Observation seen = experiment_->observe({1, 0});
-  if (step != nullptr && subject_ == Subject::leader_change && !seen.has_ballot_election &&
+  if (step != nullptr && player.sides() == 1 && subject_ == Subject::leader_change &&
+      !seen.has_ballot_election &&
       view_at_step(catalogue, *step, tell_step(player.story(), *step, {seen}).subject, before) ==
           Subject::election)
     subject_ = Subject::election;

@@ -2,13 +2,24 @@
 #pragma once
 
 #include <memory>
+#include <optional>
+#include <vector>
 
 #include "ui/screens/player/story_view.h"
 
 namespace paxoscope::ui {
 
-/// A lesson's run has an extra event wherever it pauses, and remarks that a story would tell. So this plays
-/// the same actions without either, and follows the lesson in that run.
+/// A lesson's run has an extra event wherever it pauses, and remarks that a story would tell. This run has
+/// the same actions without either, and so has the story that the lab has told.
+struct UnnarratedRun {
+  std::unique_ptr<Run> run;
+  StepChoice choice;                  ///< Keeps to the lesson's steps.
+  std::vector<ComparedMoment> steps;  ///< Where each of them stands in `run`.
+};
+/// Returns nothing unless `lesson` was made from a story.
+std::optional<UnnarratedRun> without_narration(const Run& lesson);
+
+/// Follows a lesson in its UnnarratedRun.
 class LessonStory {
  public:
   /// Returns null unless `lesson` was made from a story. It must be made again if the lesson's actions

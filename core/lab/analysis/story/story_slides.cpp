@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/story/demonstrations.h"
 #include "analysis/story/told_story.h"
 #include "base/text.h"
 #include "engine/file/step_reader.h"
@@ -10,10 +11,10 @@
 namespace paxoscope {
 namespace {
 
-StepView view_of(Subject subject, const Observation& seen) {
+StepView view_of(Subject subject) {
   switch (subject) {
     case Subject::election:
-      return seen.has_ballot_election ? StepView::election : StepView::leader_change;
+      return StepView::election;
     case Subject::leader_change:
       return StepView::leader_change;
     case Subject::futures:
@@ -43,15 +44,45 @@ ToldMoment slide_of(const Run& run, ToldStep told, const std::string& label) {
   return moment;
 }
 
-std::vector<ToldMoment> slides_of_run(Run& run, const StoryPlayer& player) {
+/// The step at which a demonstration opens. Its introduction sums up the earlier steps.
+struct Opening {
+  uint64_t event = 0;
+  std::string introduction = {};  ///< Empty if the story has no such step.
+};
+
+Opening opening_of(const Run& run, const Demonstration* demonstration, const StoryPlayer& player) {
+  const SubjectCatalogue& catalogue = player.story().catalogue();
+  // The start's introduction only invites the user to act.
+  if (demonstration == nullptr || demonstration == demonstrations(demonstration->storyline).data() ||
+      demonstration->storyline != catalogue.storyline ||
+      find_subject(catalogue, demonstration->subject) == nullptr)
+    return {};
+  const uint64_t untouched = run.journal().empty() ? UINT64_MAX : run.journal().front().after_event;
+  uint64_t event = 0;
+  for (const StoryStep& step : player.story().steps()) {
+    if (step.time_us > demonstration->opens_us || kind_of(step) != StepKind::action ||
+        !step.milestones.front().is_scripted())
+      continue;
+    if (step.event > untouched) return {};  // The user has changed what the introduction describes.
+    event = step.event;
+  }
+  std::string introduction =
+      demonstration->script(static_cast<uint32_t>(run.scenario().world.servers.size())).introduction;
+  return introduction.empty() ? Opening() : Opening{event, std::move(introduction)};
+}
+
+std::vector<ToldMoment> slides_of_run(Run& run, const StoryPlayer& player, const Opening& opening) {
   const Story& story = player.story();
   const std::optional<Subject> chosen = player.choice().subject;
   std::vector<ToldMoment> slides;
   Subject view = chosen.value_or(Subject::logs);
   for (const StoryPlayer::Stop& stop : player.stops()) {
     const StoryStep& step = *stop.steps[0];
+    if (step.event < opening.event && !stop.is_rest) continue;
     run.seek(step.event);
     ToldStep told = tell_step_of(run, story, step, chosen);
+    if (step.event == opening.event && !stop.is_rest && !opening.introduction.empty())
+      told.reason = opening.introduction;
     if (stop.is_rest && step.find(Stage::rest)->rest() == Rest::settled) {
       // The headline ends with an invitation to act, which a student cannot do. A result may precede that.
       if (std::string result = first_sentence_of(told.headline); result != told.headline) {
@@ -62,7 +93,9 @@ std::vector<ToldMoment> slides_of_run(Run& run, const StoryPlayer& player) {
     }
     if (!chosen) view = view_at_step(story.catalogue(), step, told.subject, view);
     ToldMoment slide = slide_of(run, told, step_label(story, step, chosen));
-    slide.words.view = view_of(view, run.observe({1, 0}));
+    // Without ballot leader election, a file has one view for an election and the leader change after it.
+    const bool has_own_view = view != Subject::election || run.observe({1, 0}).has_ballot_election;
+    slide.words.view = view_of(has_own_view ? view : Subject::leader_change);
     // Rest may share its event with the step before.
     if (!slides.empty() && slides.back().event == slide.event) slide.later_us = step.time_us + 1;
     slides.push_back(std::move(slide));
@@ -111,6 +144,8 @@ std::vector<ToldMoment> slides_of_comparison(Run& run, const StoryPlayer& player
     }
     run.seek_sides({time_us});
     ToldMoment slide = slide_of(run, told, "Next step");
+    // Without a view, each side shows the one that tells its step best.
+    if (const std::optional<Subject> chosen = player.choice().subject) slide.words.view = view_of(*chosen);
     slide.later_us = std::max(time_us, slides.empty() ? 0 : slides.back().later_us) + 1;
     slides.push_back(std::move(slide));
   }
@@ -120,13 +155,15 @@ std::vector<ToldMoment> slides_of_comparison(Run& run, const StoryPlayer& player
 }  // namespace
 
 Result<std::vector<ToldMoment>> story_slides(Run& run, const StepChoice& choice, const SideNames& names) {
+  const Demonstration* demonstration = find_demonstration(run.scenario());
   StoryPlayer player(run, choice);
   player.advance();
   // A lesson must be able to stand still just after rest.
   while (player.stops().back().moment.time_us >= run.end_us())
     if (const Result<void> extended = run.extend(); !extended) return fail(extended.error().text);
   player.advance();
-  return player.sides() == 2 ? slides_of_comparison(run, player, names) : slides_of_run(run, player);
+  return player.sides() == 2 ? slides_of_comparison(run, player, names)
+                             : slides_of_run(run, player, opening_of(run, demonstration, player));
 }
 
 }  // namespace paxoscope

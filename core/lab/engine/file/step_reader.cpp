@@ -174,7 +174,9 @@ void StepReader::read_focus(const TomlNode& table, ScenarioStep& step) {
           "'view' must be \"logs\", \"shadow log\", \"election\", \"configurations\", \"certificates\", "
           "\"events\", \"lamport clocks\", \"vector clocks\", \"suspicions\" or \"history\"");
     step.view = static_cast<StepView>(known - std::begin(kStepViewNames));
-    if ((step.view == StepView::shadow_log || step.view == StepView::election ||
+    // The story of a comparison shows the election of any protocol.
+    const bool compares_stories = scenario_.right && scenario_.lesson && scenario_.lesson->tells_story;
+    if ((step.view == StepView::shadow_log || (step.view == StepView::election && !compares_stories) ||
          step.view == StepView::suspicions) &&
         !has_shadow_log)
       reader_.report(*name->node, concat("the view ", quote(name->text), " applies only to OmniPaxos"));
