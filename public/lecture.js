@@ -3,7 +3,7 @@ import {kIsLoopback} from './address.js';
 import {say} from './cards.js';
 import {lessonLink} from './keep.js';
 import {kKeys} from './keyboard.js';
-import {encodeLink} from './link.js';
+import {encodeLink, kLinkStart} from './link.js';
 
 const kQuiet = 4;  // white modules around a code, as readers need them
 const kMaxCodeBytes = 2331;  // the capacity of the largest QR code at error correction level M
@@ -45,13 +45,14 @@ export function createLecture(app, simulation, wake) {
     return encodeLink({...link, step: app.lessonStep()});
   }
 
-  async function show() {
+  /** `path` is what follows the start of an assignment's link. It is empty for anything else. */
+  async function show(path) {
     if (kIsLoopback)
       return say('Phones cannot reach a loopback URL. Run web/run.sh --host ADDRESS with this machine\'s network address.', 10_000);
     const opened = place();
-    const address = location.href.replace(/#.*/s, '') + await presentHash();
+    const address = location.href.replace(/#.*/s, '') + (path ? kLinkStart + path : await presentHash());
     if (address.length > kMaxCodeBytes)
-      return say(`This ${app.teaching() ? 'lesson' : 'experiment'} is too long for a QR code. Send students its link instead.`, 10_000);
+      return say(`This ${path ? 'assignment' : app.teaching() ? 'lesson' : 'experiment'} is too long for a QR code. Send students its link instead.`, 10_000);
     const {default: qrcode} = await import('./qrcode.js');
     const code = qrcode(0, 'M');
     code.addData(address);
@@ -93,7 +94,7 @@ export function createLecture(app, simulation, wake) {
 
   return {
     /** Shows the code, or hides it. */
-    toggleCode: () => (shownPlace === null ? show().catch((error) => say(error.message, 10_000)) : hide()),
+    toggleCode: (kind, path) => (shownPlace === null ? show(path).catch((error) => say(error.message, 10_000)) : hide()),
     afterFrame() {
       if (shownPlace !== null && shownPlace !== place()) hide();
       if (lecturing === app.lecturing()) return;

@@ -232,6 +232,15 @@ TEST_CASE("my work: an unfinished assignment is kept as typed, and a ready-made 
   shown.press("Present " + task.substr(6, task.rfind(" (") - 6));
   CHECK(shown.app.shown_assignment() != nullptr);
   CHECK(shown.app.presenting());
+  // It has the keys of every lecture.
+  shown.type('.');
+  shown.press("Show the screen again");
+  shown.type('q');
+  CHECK_FALSE(shown.app.presenting());
+  shown.type('.');
+  CHECK(shown.find("Show the screen again") == nullptr);
+  shown.type('q');
+  CHECK(shown.app.presenting());
   show_work(shown);
   shown.press("Open Assignment 1");
   CHECK(shown.value("Error").starts_with("This assignment is not finished"));

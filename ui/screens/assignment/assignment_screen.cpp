@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "grading/submission.h"
 #include "trace/text_pool.h"
+#include "ui/chrome/action_keys.h"
 #include "ui/kit/open_menu.h"
 #include "ui/screens/assignment/attempt_source.h"
 #include "ui/screens/assignment/goal_bar.h"
@@ -200,20 +201,22 @@ bool AssignmentScreen::wants_zoom(ImVec2 pointer) const {
 }
 
 HelpWords AssignmentScreen::help(const Frame& /*frame*/) const {
-  return {{{"↑  ↓", "choose a pending message"},
-           {"Enter  Delete", "deliver or drop it"},
-           {shortcut_name("Z"), "undo the last action"},
-           {"→  ←", "step through your moves"},
-           {"Space", "replay or pause"},
-           {"Home  End", "jump to the start or end"},
-           {"V  C  R", "propose, crash, restart, if permitted"},
-           {"X  H  E", "partition, heal, time out, if permitted"},
-           {"A–G", "choose the action's server"},
-           {"Shift A–G", "select a server"},
-           {"1  6", "state, pending"},
-           {"Z", "maximize a panel, or restore it"},
-           {"Esc", "close or deselect"}},
-          "How assignments work",
+  std::vector<KeyLine> keys = action_key_lines();
+  keys.insert(keys.end(), {{"↑  ↓", "choose a pending message"},
+                           {"Enter  Delete", "deliver or drop it"},
+                           {shortcut_name("Z"), "undo the last action"},
+                           {"→  ←", "step through your moves"},
+                           {presenting_ ? "G" : "Space", "replay or pause"},
+                           {"Home  End", "jump to the start or end"},
+                           {"Shift A–I", "select a server"},
+                           {"1  6", "state, pending"},
+                           {"Z", "maximize a panel, or restore it"}});
+  if (mode_ != AssignmentMode::student) keys.push_back({"Q", "lecture mode"});
+  if (presenting_)
+    keys.insert(keys.end(),
+                {{"Space", "step (also PageDown)"}, {"I", "QR code"}, {".  B", "blank the screen"}});
+  keys.push_back({"Esc", "close or deselect"});
+  return {keys, "How assignments work",
           "Nothing happens until you make a move. The Task tool lists the goal and the permitted actions. "
           "You can "
           "hand in at any time, and keep working afterwards."};
@@ -221,6 +224,11 @@ HelpWords AssignmentScreen::help(const Frame& /*frame*/) const {
 
 void AssignmentScreen::handle_keys(Context& context) {
   take_action_keys(context, shell_.letter_keys);
+  if (presenting_) {
+    take_lecture_keys(context, shell_.letter_keys);
+    if (key_pressed(ImGuiKey_PageDown, true)) ask(context, cmd::Step{});
+    if (key_pressed(ImGuiKey_PageUp, true)) ask(context, cmd::StepBack{});
+  }
   handle_transport_keys(context);
   if (key_pressed(ImGuiKey_Escape)) handle_escape();
   if (!shell_.letter_keys) return;
@@ -304,6 +312,8 @@ void AssignmentScreen::apply_to_view(const Command& command) {
     show_rule(rule->code);
   } else if (is_command<cmd::ToggleChosen>(command)) {
     selection_.nobody_knows = !selection_.nobody_knows;
+  } else if (is_command<cmd::TogglePresenter>(command)) {
+    presenting_ = !presenting_ && mode_ != AssignmentMode::student;
   } else if (is_command<cmd::ShowStage>(command)) {
     workspace_.show_stage();
   }
@@ -320,6 +330,8 @@ void AssignmentScreen::show_rule(const std::string& id) {
 
 void AssignmentScreen::share(const cmd::Share& command) {
   if (command.kind == ShareKind::link) return shell_.share({ShareKind::task_link, link_path()});
+  // Students begin without the lecturer's moves.
+  if (command.kind == ShareKind::qr_code) return shell_.share({command.kind, text_});
   if (command.kind != ShareKind::timeline_svg) return AppScreen::apply(command);
   const Frame frame = player_.frame(shell_);
   if (const auto figure =

@@ -60,7 +60,7 @@ class AssignmentScreen final : public AppScreen {
     presenting_ = false;
   }
   [[nodiscard]] Section section() const override { return Section::lab; }
-  /// Fills a projector with the preview, until Escape is pressed.
+  /// Fills a projector with the preview, until Escape or Q is pressed.
   void present() { presenting_ = true; }
   [[nodiscard]] float presentation_scale() const override;
   [[nodiscard]] bool wants_wheel(ImVec2 /*pointer*/) const override { return true; }
