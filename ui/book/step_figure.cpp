@@ -17,6 +17,7 @@
 #include "ui/screens/lesson/focus_layout.h"
 #include "ui/screens/lesson/lesson_head.h"
 #include "ui/screens/lesson/lesson_words.h"
+#include "ui/screens/player/comparison_painter.h"
 #include "ui/views/cluster/messages.h"
 #include "ui/views/cluster/shop_view.h"
 #include "ui/views/subjects/focus/lesson_history.h"
@@ -96,29 +97,25 @@ Part history_part(const Context& measured) {
 
 /// Stacks the two runs of a comparison, each with its logs.
 Part sides_part(const LessonScreen& screen, const LessonLook& left, const LessonLook& right) {
-  const std::array<SideName, 2> names = screen.names_of_sides();
   const std::array<Part, 2> logs = {logs_part(left), logs_part(right)};
   const float stage = cluster_height(left.seen);
-  return {
-      2 * stage + logs[0].height + logs[1].height + kSidesGap,
-      [left, right, names, logs, stage](Context& context, const Rect& area) {
-        const auto band = [&](float top, float height) {
-          return Rect{{area.min.x, area.min.y + px(top)}, {area.max.x, area.min.y + px(top + height)}};
-        };
-        const float lower_top = stage + logs[0].height + kSidesGap;
-        const Rect gap = band(lower_top - kSidesGap, kSidesGap);
-        hairline(canvas(), {gap.min.x, gap.middle().y}, {gap.max.x, gap.middle().y}, ink.line);
-        LessonLook upper = left, lower = right;
-        upper.clients = lower.clients = false;  // Each side's corner speaks of its client.
-        draw_bare_sides(context, {band(0, stage), band(lower_top, stage)}, names, {&upper, &lower}, nullptr);
-        for (size_t side = 0; side < 2; ++side) {
-          context.semantics.name_side(side == 0 ? "Left" : "Right");
-          upper.drawn.bits |=
-              logs[side].draw(context, band((side == 0 ? 0 : lower_top) + stage, logs[side].height)).bits;
-        }
-        upper.drawn.bits |= lower.drawn.bits;
-        return upper.drawn;
-      }};
+  const LessonSides sides{LessonForm::phone, screen.names_of_sides(), {left, right}};
+  return {2 * stage + logs[0].height + logs[1].height + kSidesGap,
+          [sides, logs, stage](Context& context, const Rect& area) {
+            ComparisonShape shape{.is_stacked = true, .gap = px(kSidesGap)};
+            for (const size_t side : {0U, 1U})
+              shape.sides[side] = {.table = px(logs[side].height), .height = px(stage + logs[side].height)};
+            const ComparisonLayout layout = lay_out_sides(area, shape);
+            LessonSides shown = sides;
+            SymbolSet tables;
+            draw_sides(context, layout, [&](size_t side) {
+              draw_lesson_side(context, layout, shown, side);
+              tables.bits |= logs[side].draw(context, layout[side].table).bits;
+            });
+            SymbolSet drawn = shown.looks[0].drawn;
+            drawn.bits |= shown.looks[1].drawn.bits | tables.bits;
+            return drawn;
+          }};
 }
 
 Part note_part(std::string note) {

@@ -14,7 +14,7 @@ constexpr float kTopBarHeight = 48, kStepHeight = 88, kTabsHeight = 44, kControl
                 kScrubberHeight = 52;
 constexpr float kStageHeight = 480, kMaxStageHeight = 800, kComparedCluster = 320;
 constexpr float kPhoneTopBar = 56, kPhoneStep = 104, kPhoneControls = 60, kPhoneScrubber = 44;
-constexpr float kSheetHeight = 164;
+constexpr float kSheetHeight = 164, kMinRunLogsHeight = 96, kPhoneComparedStep = 64;
 constexpr float kSideToolsWidth = 456;
 
 /// Cuts parts off the edges of a rectangle.
@@ -82,12 +82,21 @@ RunLayout run_in_columns(const Rect& area, float cluster_width) {
 
 /// Places the step, the cluster and the logs below each other. Logs that would be too low are left out.
 RunLayout run_in_rows(const Rect& area, float step_height, float cluster_height) {
-  constexpr float kMinLogsHeight = 96;
   Slicer parts(area);
   const Rect step = parts.top(step_height);
-  if (parts.height() < cluster_height + kMinLogsHeight) return {step, parts.rest(), {}};
+  if (parts.height() < cluster_height + kMinRunLogsHeight) return {step, parts.rest(), {}};
   const Rect cluster = parts.top(cluster_height);
   return {step, cluster, parts.rest()};
+}
+
+/// Places both runs of a comparison. `cluster_width` and the heights are in CSS pixels.
+void place_runs(Layout& layout, const Rect& area, bool is_stacked, float step, float logs = 0,
+                float cluster_width = 0) {
+  const SideShape side{px(step), logs < kMinRunLogsHeight ? 0 : px(logs)};
+  const auto& [left, right] = layout.sides =
+      lay_out_sides(area, {.is_stacked = is_stacked, .cluster_width = px(cluster_width), .sides = {side, side}});
+  layout.run = {left.head, left.cluster, left.table};
+  layout.right_run = {right.head, right.cluster, right.table};
 }
 
 void lay_out_three_columns(Layout& layout, Slicer body) {
@@ -136,13 +145,8 @@ void lay_out_comparison(Layout& layout, Slicer body) {
   const float room = body.height() - kStepHeight - kControlsHeight - kMinToolHeight;
   const float square = std::clamp(std::min(half / 2, room * 0.7f), kComparedCluster, kStageHeight);
   const float stage = std::round(std::clamp(room, 240.0f, columns ? square : 520.0f));
-  Slicer sides(body.top(kStepHeight + stage));
-  const auto place = [&](const Rect& side) {
-    return columns ? run_in_columns(side, std::round(std::min(square, half / 2)))
-                   : run_in_rows(side, kStepHeight, 280);
-  };
-  layout.run = place(sides.left(half));
-  layout.right_run = place(sides.rest());
+  place_runs(layout, body.top(kStepHeight + stage), false, kStepHeight, columns ? stage : stage - 280,
+             columns ? std::round(std::min(square, half / 2)) : 0);
   place_tool_under_controls(layout, body);
 }
 
@@ -162,9 +166,7 @@ void lay_out_upright_phone(Layout& layout, Slicer body, bool comparison) {
   const Rect above_controls = body.rest();
   layout.scrubber = body.bottom(kPhoneScrubber);
   if (comparison) {
-    constexpr float kComparedStep = 64;
-    layout.run = run_in_rows(body.top(std::round(body.height() / 2)), kComparedStep, kStageHeight);
-    layout.right_run = run_in_rows(body.rest(), kComparedStep, kStageHeight);
+    place_runs(layout, body.rest(), true, kPhoneComparedStep);
   } else {
     // The cluster is 330 high at 390x844. A lower phone keeps the servers apart rather than the logs tall.
     const float room = body.height() - kPhoneStep;
@@ -179,13 +181,9 @@ void lay_out_sideways_phone(Layout& layout, Slicer body, bool comparison) {
   Slicer foot(body.bottom(kControlsHeight));
   layout.controls = foot.left(std::min(400.0f, foot.width() - 200));
   layout.scrubber = foot.rest();
-  const Rect left = body.left(std::round(body.width() * (comparison ? 0.5f : 0.45f)));
+  const Rect runs = body.rest(), left = body.left(std::round(body.width() * (comparison ? 0.5f : 0.45f)));
   place_tool(layout, body.rest());
-  if (comparison) {
-    layout.run = run_in_rows(left, 64, kStageHeight);
-    layout.right_run = run_in_rows(body.rest(), 64, kStageHeight);
-    return;
-  }
+  if (comparison) return place_runs(layout, runs, false, kPhoneComparedStep);
   const Rect step = body.top(kStepHeight);
   layout.run = {step, left, body.rest()};
 }
@@ -312,10 +310,9 @@ Layout maximize(const Layout& usual, LabPart part, float picker_height, bool wit
   } else if (part == LabPart::timeline) {
     layout.timeline = layout.stage;
   } else if (comparison) {
-    const Rect first =
-        upright ? body.top(std::round(body.height() / 2)) : body.left(std::round(body.width() / 2));
-    layout.run = maximized_run(first, part, !layout.phone);
-    layout.right_run = maximized_run(body.rest(), part, !layout.phone);
+    const auto& [left, right] = layout.sides = lay_out_sides(layout.stage, {.is_stacked = upright});
+    layout.run = maximized_run(left.whole, part, !layout.phone);
+    layout.right_run = maximized_run(right.whole, part, !layout.phone);
   } else {
     layout.run = maximized_run(layout.stage, part, !layout.phone);
   }

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 
+#include "ui/chrome/comparison_layout.h"
 #include "ui/kit/geometry.h"
 
 namespace paxoscope::ui {
@@ -24,6 +25,7 @@ struct Layout {
   Rect subject_tabs;
   RunLayout run;
   RunLayout right_run;  ///< The second run of a comparison.
+  ComparisonLayout sides;  ///< The areas in which `run` and `right_run` then stand.
   Rect tabs;
   Rect tool;        ///< On a phone, a sheet that is drawn over the logs while it is open.
   Rect side_tools;  ///< A second column for Algorithm and Futures, if the user has opened it.

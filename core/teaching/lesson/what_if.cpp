@@ -190,9 +190,13 @@ Result<void> WhatIf::act(const Action& action) {
 }
 
 bool WhatIf::step() {
+  return step([this](size_t side) { return seek_narrated_event(*runs_[side]); });
+}
+
+bool WhatIf::step(const std::function<bool(size_t side)>& seek_next) {
   std::array<TimeUs, 2> next_us = {INT64_MAX, INT64_MAX};
   for (size_t side = 0; side < sides(); ++side)
-    if (seek_narrated_event(*runs_[side])) next_us[side] = runs_[side]->now_us();
+    if (seek_next(side)) next_us[side] = runs_[side]->now_us();
   const TimeUs first_us = std::min(next_us[0], next_us[1]);
   if (first_us == INT64_MAX) {
     seek_latest_move();

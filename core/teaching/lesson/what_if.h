@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -21,6 +22,8 @@ class WhatIf {
   /// Returns 2 for a comparison, and otherwise 1.
   [[nodiscard]] size_t sides() const { return runs_[1] ? 2 : 1; }
   [[nodiscard]] const Run& run(size_t side) const { return *runs_[side]; }
+  /// The caller must leave the run at its event.
+  Run& run(size_t side) { return *runs_[side]; }
   [[nodiscard]] TimeUs now_us() const;
 
   /// Performs `action` on each side that allows it. If none does, it fails and changes nothing. A `fire`
@@ -29,6 +32,8 @@ class WhatIf {
   Result<void> act(const Action& action);
   /// Moves to the next event worth narrating. Returns false, and stays, if only idle events follow.
   bool step();
+  /// The same with other stops. `seek_next` moves a side's run to its next one, or returns false.
+  bool step(const std::function<bool(size_t side)>& seek_next);
   /// Takes back the latest step or action. Returns false if there is none.
   bool back();
 

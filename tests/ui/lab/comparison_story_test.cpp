@@ -288,6 +288,32 @@ std::string picture_of(Lab& lab) {
   return picture;
 }
 
+TEST_CASE("story lesson: What if… shows the story's scene, and steps through its stops") {
+  for (const std::string& title : {std::string(demonstrations()[1].title), std::string("Quorum loss")}) {
+    INFO(title);
+    Lab lab(1280, 720);
+    lab.press(title);
+    lab.app.open(required(Run::create(required(make_story_lesson(lab.app.lab_screen().model())), {})));
+    lab.app.lesson_screen().go_to(3);
+    lab.app.lesson_screen().set_lecture(true);
+    lab.settle();
+    const std::string side = lab.app.run()->beside() != nullptr ? "Right: " : "";
+    lab.type('w');
+    CHECK(lab.find(side + "Server B") != nullptr);
+    for (const std::string& label : {std::string("Crash"), side + "Server B"}) lab.press(label);
+    CHECK(lab.value("Your changes") == "Crash B");
+    CHECK(lab.value(side + "Server B").starts_with("down"));
+    size_t steps = 0;
+    for (; steps < 40 && lab.find("Nothing more happens until you change something.") == nullptr; ++steps)
+      lab.press("Step");
+    CHECK(steps >= 2);
+    CHECK(steps < 40);
+    for (size_t i = 0; i < steps; ++i) press_key(lab, ImGuiKey_PageUp);
+    CHECK(lab.value("Your changes") == "None yet");
+    CHECK(lab.headline() == "The script is paused");
+  }
+}
+
 TEST_CASE("story lesson: each step of a demonstration has the picture that it has in the lab") {
   for (const Demonstration& demonstration : demonstrations().subspan(1)) {
     INFO(std::string(demonstration.title));

@@ -39,6 +39,12 @@ struct Lecturer : Shown {
   /// Returns everything in the accessibility tree.
   std::string read() { return app.semantics().text(); }
   bool in_what_if() { return app.lesson_screen().in_what_if(); }
+  std::vector<Rect> clusters() {
+    std::vector<Rect> places;
+    for (const LayoutBox& box : record_frame(*this))
+      if (box.kind == LayoutBox::Kind::cluster) places.push_back(box.rect);
+    return places;
+  }
 };
 
 }  // namespace
@@ -132,6 +138,39 @@ TEST_CASE("what if: an action applies to both sides of a comparison") {
   lecturer.press_all({"What if…", "Crash", "Right: Server B"});
   CHECK(lecturer.value("Left: Server B").starts_with("down"));
   CHECK(lecturer.value("Right: Server B").starts_with("down"));
+}
+
+TEST_CASE("what if: the clusters stay where the lesson has them") {
+  for (const char* id : {"raft-one-entry", "raft-return", "omni-links-fail", "omni-shadow-log"}) {
+    INFO(std::string(id));
+    Lecturer lecturer(id, 1);
+    const std::vector<Rect> in_lesson = lecturer.clusters();
+    lecturer.type('w');
+    const std::vector<Rect> in_what_if = lecturer.clusters();
+    REQUIRE_FALSE(in_lesson.empty());
+    REQUIRE(in_what_if.size() == in_lesson.size());
+    for (size_t i = 0; i < in_lesson.size(); ++i) {
+      CHECK(distance(in_lesson[i].min, in_what_if[i].min) <= 2);
+      CHECK(distance(in_lesson[i].max, in_what_if[i].max) <= 2);
+    }
+  }
+}
+
+TEST_CASE("a lecture's comparison keeps two large clusters in place through its questions and answers") {
+  for (const char* id : {"byzantine-quorums", "cap-theorem", "client-no-answer", "cloudflare-outage",
+                         "omni-behind", "omni-links-fail", "paxos-figure-8", "raft-one-way", "raft-return",
+                         "raft-timing", "three-phase-commit", "two-phase-commit"}) {
+    Lecturer lecturer(id, 1);
+    const std::vector<Rect> first = lecturer.clusters();
+    INFO(std::string(id));
+    REQUIRE(first.size() == 2);
+    CHECK(first[0].height() >= 420);
+    for (int slide = 0; slide < 20 && lecturer.clusters().size() == 2; ++slide) {
+      INFO(lecturer.headline());
+      CHECK(lecturer.clusters() == first);
+      press_key(lecturer, ImGuiKey_PageDown);
+    }
+  }
 }
 
 TEST_CASE("what if: the slide keeps the step's certificates, and says who still lies") {

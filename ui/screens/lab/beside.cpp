@@ -11,6 +11,7 @@
 #include "ui/kit/magnified.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lab/standing_view.h"
+#include "ui/screens/player/comparison_painter.h"
 #include "ui/screens/player/side_names.h"
 #include "ui/views/common/progress_watch.h"
 #include "ui/views/log_column/log_area.h"
@@ -20,8 +21,6 @@
 
 namespace paxoscope::ui {
 namespace {
-
-constexpr const char* kPlaces[] = {"Left", "Right"};
 
 /// What both sides have, whatever their messages and ballots are called.
 bool is_shared(const Item& item) { return item.kind == Item::Kind::server || item.kind == Item::Kind::link; }
@@ -62,13 +61,8 @@ float BesideLab::draw_runs(Context& context, const Layout& layout, StageStyle st
     if (std::any_of(context.commands.begin() + first_command, context.commands.end(), is_command<cmd::ShowPanel>)) tool_side_ = side;
   };
   const RunLayout& right = layout.right_run;
-  const Rect& main = right.cluster.width() > 0 ? right.cluster : right.logs;
-  draw_run(main.width() > 0 ? 0 : tool_side_, layout.run);
-  if (main.width() <= 0) return zoom;
-  draw_run(1, right);
-  const ImVec2 corner = right.step.width() > 0 && right.step.min.y <= main.min.y ? right.step.min : main.min;
-  const float bottom = std::max({right.step.max.y, right.cluster.max.y, right.logs.max.y});
-  hairline(canvas(), corner, corner.x == 0 ? ImVec2{main.max.x, corner.y} : ImVec2{corner.x, bottom}, ink.line2);
+  if (right.cluster.width() <= 0 && right.logs.width() <= 0) return draw_run(tool_side_, layout.run), zoom;
+  draw_sides(context, layout.sides, [&](size_t side) { draw_run(side, side == 0 ? layout.run : right); });
   return zoom;
 }
 
@@ -92,15 +86,14 @@ void BesideLab::draw_tool(Context& context, const Rect& area, const Panel& panel
   }
   if (panel.scope == PanelScope::left_run && magnification() > 1) return panel.draw(context, area);
   if (phone()) return draw_side_tool(context, area, panel, panel.scope == PanelScope::each_run ? tool_side_ : 0);
-  const float split = std::round(area.middle().x);
-  draw_side_tool(context, {area.min, {split, area.max.y}}, panel, 0);
-  draw_side_tool(context, {{split, area.min.y}, area.max}, panel, 1);
-  hairline(canvas(), {split, area.min.y}, {split, area.max.y}, ink.line2);
+  const ComparisonLayout halves = lay_out_sides(area, {});
+  draw_sides(context, halves, [&](size_t side) { draw_side_tool(context, halves[side].whole, panel, side); });
 }
 
 void BesideLab::draw_side_tool(Context& context, const Rect& area, const Panel& panel, size_t side) {
   const std::string name = name_of(panel, context.frame.observation);
   if (panel.scope == PanelScope::left_run) {
+    context.semantics.name_side({});  // The tool exists only once.
     if (side == 0) return panel.draw(context, area);
     return draw_nothing_yet(context, area, concat(name, " shows the left run"), "Choose a protocol on the left to use this tool with it.");
   }
@@ -121,7 +114,7 @@ void BesideLab::draw_right_menus(Context& context) {
 }
 
 void BesideLab::on_side(Context& context, size_t side, const std::function<void(Context&)>& draw) {
-  context.semantics.name_side(kPlaces[side]);
+  context.semantics.name_side(kSidePlaces[side]);
   if (side == 0) {
     draw(context);
     return context.semantics.name_side({});

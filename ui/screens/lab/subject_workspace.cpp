@@ -208,7 +208,7 @@ void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress
                    run_->simulation().situation().world.next_event_us() > demonstration_->opens_us;
   const bool is_new = view_->refresh(
       {.subject = *subject_,
-       .names = beside.names(),
+       .names = compares() ? beside.names() : SideNames(),
        .reports = {progress, beside.analysis().report()},
        .repair = repair,
        .narration = player.narration(),
@@ -367,17 +367,19 @@ void SubjectWorkspace::draw_run(Context& context, const Layout& layout, const Ob
         context,
         {{head.min.x + margin, head.min.y + px(phone() ? 4 : 10)}, {head.max.x - margin, head.max.y}},
         view_->told(), layout.is_lecture);
-  const Frame frame = context.frame.with(cluster, context.frame.timeline);
-  Context lagging = context.with(frame);
-  const StoryView::Side& side = view_->sides()[0];
-  side.scene.draw_cluster(lagging, layout.run.cluster, side.stage, resting_pointer_.has_value());
   std::vector<Invitation> offered = invitations(false);
   if (!has_room_for_comparisons(layout))
     for (Invitation& one : invitations(true)) offered.push_back(std::move(one));
-  if (sheet_ == PhoneSheet::none)
-    draw_story_column(context, layout.stage,
-                      {view_->told(), side.scene.picture(), side.scene.change(), suggestions_, offered,
-                       head.width() > 0 ? nullptr : &strip_});
+  const StepScene& scene = view_->sides()[0].scene;
+  const StoryColumn column{view_->told(), scene.picture(), scene.change(),
+                           suggestions_,  offered,         head.width() > 0 ? nullptr : &strip_};
+  const Frame frame = context.frame.with(cluster, context.frame.timeline);
+  Context lagging = context.with(frame);
+  draw_scene(lagging, {}, view_->sides(),
+             {.on_side = [](Context& own, size_t /*side*/, const SceneStyle::DrawSide& draw) { draw(own); },
+              .ignores_pointer = resting_pointer_.has_value(),
+              .places = SceneLayout{layout.run.cluster, sheet_ == PhoneSheet::none ? layout.stage : Rect()},
+              .column = &column});
 }
 
 void SubjectWorkspace::draw_strip(Context& context, const Layout& layout) {

@@ -118,7 +118,11 @@ FootPress draw_foot(Context& context, const Rect& area, const LessonLook& look, 
     Rect rest;
     const FootPress pressed =
         draw_lecture_buttons(context, {{area.min.x + px(33), top}, {area.max.x - px(33), top + height}}, foot, look.sizes.next_words, rest);
-    elided_text({rest.min.x, rest.middle().y}, Font::regular, css, with_alpha(ink.text2, 1 - foot.faded), note, rest.width());
+    const Frame frame = frame_of(context, look);
+    if (look.foot_legend.empty())
+      elided_text({rest.min.x, rest.middle().y}, Font::regular, css, with_alpha(ink.text2, 1 - foot.faded), note, rest.width());
+    else
+      draw_legend_row(context.with(frame), rest, look.foot_legend, look.sizes.legend, Align::centre);
     context.semantics.add("lesson count", SemanticRole::text, note, "", rest);
     return pressed;
   }

@@ -23,6 +23,18 @@ const LessonSizes kForLecture = {
     of(52), {of(96), of(68)}, of(26), of(21.5f), of(48), of(58),                //
     of(22), of(64), of(108), of(120), of(32), of(68), of(48), of(24)};
 
+const LessonSizes kCompactPhone = {22, 27, 16, 21,     31, 14,  //
+                                26, {58, 34},        13, 11.8f, 28, 28,         //
+                                12, 40,   44, 50, 14,      68, 48, 20};
+const LessonSizes kCompactLecture = [] {
+  LessonSizes sizes = kForLecture;
+  sizes.title_line = 42;
+  sizes.text = 22;
+  sizes.text_line = 27;
+  sizes.option_words = of(26);
+  return sizes;
+}();
+
 /// Many servers leave their messages less room.
 LessonSizes crowded(LessonSizes s, float share) {
   s.words = std::round(s.words * share);
@@ -46,6 +58,8 @@ const LessonSizes& sizes_of(LessonForm form, size_t servers) {
     default: return crowd ? kCrowded : kWide;
   }
 }
+
+const LessonSizes& compact_sizes(LessonForm form) { return form == LessonForm::phone ? kCompactPhone : kCompactLecture; }
 
 LessonForm form_of(float css_width, float css_height, bool lecture) {
   if (lecture) return LessonForm::lecture;
@@ -79,7 +93,7 @@ LessonLayout lay_out_lesson(LessonForm form, const Rect& view, float head, size_
   layout.stage = {{left, top}, {view.max.x, bottom}};
 
   const float table = px(s.header + s.pitch.y * static_cast<float>(rows) + s.count);
-  if (phone) {
+  if (phone || (lecture && width < view.height())) {
     const float below = side > 0 ? side : table;
     if (bottom - below - top < px(190) && side <= 0) return layout;
     layout.stage.max.y = bottom - below - px(4);

@@ -54,8 +54,7 @@ float reserved_text_height(const ShownLesson& lesson, const LessonLook& look, fl
   return height;
 }
 
-}  // namespace
-
+/// Draws the chip that says what the student answered, and whether that was right.
 void draw_judged_answer(Context& context, ImVec2 left_middle, const JudgedAnswer& answer, LessonForm form) {
   const bool right = answer.right;
   const std::string words = concat("You said: ", spoken(answer.words));
@@ -71,6 +70,8 @@ void draw_judged_answer(Context& context, ImVec2 left_middle, const JudgedAnswer
   text({chip.min.x + px(css * 2.2f), left_middle.y}, Font::regular, css, ink.text, words);
   context.semantics.add("lesson verdict", SemanticRole::text, words, right ? "correct" : "incorrect", chip);
 }
+
+}  // namespace
 
 float draw_lesson_values(Context* context, ImVec2 corner, float width, float text_size,
                          const std::string& values, bool stale) {
@@ -93,20 +94,24 @@ float draw_lesson_head(Context& context, const Rect& head, const ShownLesson& le
   const LessonSizes& s = look.sizes;
   const bool phone = look.form == LessonForm::phone, moving = lesson.playhead.moving();
   const Align align = phone ? Align::left : Align::centre;
-  const std::string heading = lesson_heading(lesson), words = lesson_sentence(lesson);
+  const Asked& asked = lesson.question.asked();
+  // A compact look has no room for a question above its options, or for a box around the values.
+  const bool compact = look.is_compact;
+  const std::string heading =
+      compact && asked.open && !asked.words.empty() ? asked.words : lesson_heading(lesson);
+  std::string words = lesson_sentence(lesson);
+  if (compact && !lesson.told.values.empty()) append_item(words, " ", lesson.told.values);
   SentenceStyle title{s.title, s.title_line, ink.text, true, command_colour(look, marked_commands(heading)),
                       align,   moving};
   SentenceStyle body{s.text, s.text_line, phone ? ink.body : ink.text2, false, 0, align, moving};
   // A question or a task can be several sentences long. As a heading it is set smaller, to leave room for the
   // picture.
   const float title_lines = lesson.is_at(LessonPlace::last_question) ? (phone ? 5.0f : 2.0f)
+                            : compact                                ? (phone ? 1.7f : 1.0f)
                             : phone                                  ? 2.4f
                             : look.form == LessonForm::wide          ? 2.0f
                                                                      : 1.5f;
   title = fitted(title, head.width(), px(s.title_line) * title_lines + 1, heading);
-  const bool explains = !moving && !lesson.lecture && !answer.words.empty() && !answer.right;
-  body = fitted(body, head.width(), head.height() * (phone ? 0.22f : 0.19f),
-                explains ? concat(words, " ", answer.words, " ", answer.because) : words);
   // The answer that was given stands beside the title where there is room, else below it.
   const bool said = !moving && !lesson.lecture && !answer.words.empty();
   const float chip =
@@ -126,8 +131,15 @@ float draw_lesson_head(Context& context, const Rect& head, const ShownLesson& le
   }
   context.semantics.add("lesson title", SemanticRole::heading, spoken(heading), "", head.min,
                         {title_right, y});
-  y += px(phone ? 4 : s.text * 0.4f);
+  y += px(compact ? 2 : phone ? 4 : s.text * 0.4f);
   const float top = y;
+  body = fitted(body, head.width(),
+                compact ? head.max.y - top - px(said ? 36 : 0) : head.height() * (phone ? 0.22f : 0.19f),
+                said && !answer.right ? concat(words, " ", answer.words, " ", answer.because) : words);
+  if (constexpr float kMinText = 12; compact && body.css_size < kMinText) {
+    body.css_line *= kMinText / body.css_size;
+    body.css_size = kMinText;
+  }
   // Short lines are read more easily, if there are not more than two.
   float column = std::min(head.width(), px(look.form == LessonForm::lecture ? 1000 : 900));
   if (sentence(nullptr, {0, 0}, column, body, words) > 2.5f * px(body.css_line)) column = head.width();
@@ -137,7 +149,7 @@ float draw_lesson_head(Context& context, const Rect& head, const ShownLesson& le
   if (!words.empty())
     context.semantics.add("lesson text", SemanticRole::text, spoken(words), "", {head.min.x, top},
                           {head.max.x, y});
-  if (!lesson.told.values.empty())
+  if (!lesson.told.values.empty() && !compact)
     y +=
         draw_lesson_values(&context, {head.min.x, y}, head.width(), s.legend + 1, lesson.told.values, moving);
   if (lesson.is_at(LessonPlace::task) && !moving && !lesson.task.tools().stations.empty()) {
@@ -157,6 +169,7 @@ float draw_lesson_head(Context& context, const Rect& head, const ShownLesson& le
     draw_judged_answer(context, {head.min.x, y + px(20)}, answer, look.form);
     y += px(36);
   }
+  if (compact) return phone ? y : std::max(y, head.max.y);
   return std::max(y, top + reserved_text_height(lesson, look, head.width()));
 }
 

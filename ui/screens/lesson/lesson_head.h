@@ -9,8 +9,6 @@ namespace paxoscope::ui {
 /// words are. Returns where the picture may begin.
 float draw_lesson_head(Context& context, const Rect& head, const ShownLesson& lesson, const LessonLook& look,
                        Terms& terms);
-/// Draws the chip that says what the student answered, and whether that was right.
-void draw_judged_answer(Context& context, ImVec2 left_middle, const JudgedAnswer& answer, LessonForm form);
 /// Draws the values that a step prints in a box, and returns its height. Without a context, it only measures.
 float draw_lesson_values(Context* context, ImVec2 corner, float width, float text_size,
                          const std::string& values, bool stale = false);

@@ -1,15 +1,14 @@
 #include "ui/screens/lesson/lesson_picture.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <utility>
 
-#include "scenarios/builtin.h"
 #include "ui/chrome/layout.h"
 #include "ui/screens/lesson/focus_layout.h"
 #include "ui/screens/lesson/lesson_words.h"
-#include "ui/screens/lesson/shop_layout.h"
-#include "ui/screens/lesson/state_picture.h"
+#include "ui/screens/lesson/run_picture.h"
 #include "ui/screens/lesson/traitor_tools.h"
 #include "ui/screens/player/scene_painter.h"
 #include "ui/views/cluster/shop_view.h"
@@ -18,16 +17,25 @@
 namespace paxoscope::ui {
 namespace {
 
-constexpr float kLectureOptionRow = 60;
+/// Returns the height that options, tools or offers need in `view`; 0 if there are none.
+float lesson_side_height(const ShownLesson& lesson, const LessonLook& look, const Rect& view) {
+  const Asked& asked = lesson.question.asked();
+  if (lesson.playhead.moving() && !lesson.lecture) return 0;
+  if (lesson.is_at(LessonPlace::task)) return tools_height(look, lesson.task.tools());
+  if (lesson.is_at(LessonPlace::end)) return offers_height(look, lesson_offers(lesson).size());
+  const bool shown =
+      !asked.options.empty() && (asked.open || lesson.lecture || lesson.is_at(LessonPlace::last_question));
+  if (shown && look.is_compact && look.form == LessonForm::phone) {
+    const size_t rows = (asked.options.size() + 1) / 2;
+    return px(look.sizes.option_pitch) * static_cast<float>(rows);
+  }
+  const float width = view.width() * (look.form == LessonForm::phone ? 1 : 0.36f);
+  return shown ? options_height(look, asked, width) : 0;
+}
 
-/// A picture that takes the whole width, with options, tools or offers under it.
-struct PictureAboveStrip {
-  Rect picture;
-  Rect strip;     ///< It has no width if there is nothing under the picture.
-  float reserve;  ///< How much more a question would take at another step.
-};
-
-PictureAboveStrip place_strip(const ShownLesson& lesson, const Rect& area, const LessonLook& look) {
+/// Gives `area` to a picture that takes the whole width, except for a strip with the options, tools or
+/// offers. Returns how much more a question would take at another step.
+float place_strip(const ShownLesson& lesson, const Rect& area, const LessonLook& look, LessonLayout& layout) {
   const Asked& asked = lesson.question.asked();
   const bool phone = look.form == LessonForm::phone;
   const float wanted = lesson_side_height(lesson, look, area),
@@ -38,41 +46,33 @@ PictureAboveStrip place_strip(const ShownLesson& lesson, const Rect& area, const
   const float question =
       phone ? wanted - px(look.sizes.option_pitch) * static_cast<float>(asked.options.size()) : px(44);
   const float options = question + px(look.sizes.option_pitch) * (width > px(1000) ? 1.0f : 2.0f);
-  const float strip = lesson.is_at(LessonPlace::end) ? wanted : std::clamp(options, 0.0f, wanted);
+  float strip =
+      lesson.is_at(LessonPlace::end) || look.is_compact ? wanted : std::clamp(options, 0.0f, wanted);
+  // A comparison keeps that row free at every step, so that its clusters stay where they are.
+  if (lesson.lecture && (look.is_compact || (lesson.story != nullptr && lesson.is_at_step() && strip > 0)))
+    strip = lecture_option_row(lesson.story != nullptr);
   const float left = std::round((area.min.x + area.max.x - width) / 2), split = area.max.y - strip;
-  return {{area.min, {area.max.x, split}},
-          strip > 0 ? Rect{{left, split}, {left + width, area.max.y}} : Rect{},
-          std::max(0.0f, options - strip)};
+  layout.stage = {area.min, {area.max.x, split}};
+  layout.side =
+      wanted > 0 ? Rect{{left, split + px(look.is_compact ? 2 : 0)}, {left + width, area.max.y}} : Rect{};
+  return std::max(0.0f, options - strip);
 }
 
-/// Draws the scene of a story. Returns what is left below it, as the next function does.
-Rect draw_story(Context& context, const ShownLesson& lesson, const Rect& area, LessonLook& look) {
-  PictureAboveStrip parts = place_strip(lesson, area, look);
-  if (lesson.lecture && lesson.is_at_step() && parts.strip.width() > 0)
-    parts.picture.max.y = parts.strip.min.y = area.max.y - px(kLectureOptionRow);
-  // Servers share rows as they would without a question, so that the table stays the same.
-  lesson.story->refresh(context.frame.now_s, !look.still,
-                        lay_out_scene(area, phone()).table.height() / scale());
-  context.animating |= lesson.story->view().is_moving();
-  draw_scene(context, parts.picture, lesson.story->sides(), {.tells_sides = false});
-  look.scrolling = parts.picture;
-  return parts.strip;
-}
-
-/// Draws two runs side by side. Returns what is left below them for options, tools and offers, if there are
-/// any.
-Rect draw_both_sides(Context& context, const ShownLesson& lesson, const Rect& area, const LessonLook& look) {
-  const PictureAboveStrip parts = place_strip(lesson, area, look);
-  // Logs have no room for crowns here.
-  const LessonForm form = look.form == LessonForm::wide ? LessonForm::low : look.form;
-  LessonLook one = lesson_look(lesson, form, side_sizes(look.form)),
-             other = lesson_look(lesson, form, side_sizes(look.form), true);
-  one.clients = other.clients = false;  // The bands describe them.
-  draw_sides(
-      context,
-      lay_out_sides(look.form, parts.picture, lesson.playhead.seen().servers.size(), true, parts.reserve),
-      lesson_side_names(lesson), {&one, &other});
-  return parts.strip;
+RunPicture picture_of(const ShownLesson& lesson, const LessonLook& look) {
+  RunPicture picture{lesson.play.scenario()};
+  if (lesson.story != nullptr) {
+    picture.scene = addresses_of(lesson.story->sides());
+  } else if (lesson.playhead.beside() != nullptr) {
+    const Asked& asked = lesson.question.asked();
+    picture.sides = {look.form, lesson_side_names(lesson), {}, asked.open && look.rests ? &asked : nullptr};
+    // Logs have no room for crowns here.
+    const LessonForm form = look.form == LessonForm::wide ? LessonForm::low : look.form;
+    for (const bool right : {false, true})
+      picture.sides.looks.push_back(lesson_look(lesson, form, side_sizes(look.form), right));
+  } else {
+    picture.focus = focus_style_of(lesson.play, look);
+  }
+  return picture;
 }
 
 /// Draws the summary in place of the picture. Returns the area that is left for the offers.
@@ -156,29 +156,38 @@ LessonLook lesson_look(const ShownLesson& lesson, LessonForm form, const LessonS
   return look;
 }
 
-std::array<SideName, 2> lesson_side_names(const ShownLesson& lesson) {
-  const Observation &left = lesson.playhead.seen(), &right = *lesson.playhead.beside();
-  return side_names(left, right,
-                    {lesson.play.has_introduced(left.protocol, lesson.told.step),
-                     lesson.play.has_introduced(right.protocol, lesson.told.step)});
+SideNames lesson_side_names(const ShownLesson& lesson) {
+  return names_of_sides(
+      lesson.play.run(),
+      std::array{lesson.play.has_introduced(lesson.playhead.seen().protocol, lesson.told.step),
+                 lesson.play.has_introduced(lesson.playhead.beside()->protocol, lesson.told.step)});
 }
 
-float lesson_side_height(const ShownLesson& lesson, const LessonLook& look, const Rect& view) {
-  const Asked& asked = lesson.question.asked();
-  if (lesson.playhead.moving() && !lesson.lecture) return 0;
-  if (lesson.is_at(LessonPlace::task)) return tools_height(look, lesson.task.tools());
-  if (lesson.is_at(LessonPlace::end)) return offers_height(look, lesson_offers(lesson).size());
-  const bool shown =
-      !asked.options.empty() && (asked.open || lesson.lecture || lesson.is_at(LessonPlace::last_question));
-  const float width = view.width() * (look.form == LessonForm::phone ? 1 : 0.36f);
-  return shown ? options_height(look, asked, width) : 0;
+LessonLook screen_look(const ShownLesson& lesson, LessonForm form) {
+  const bool compact = is_compact(form) && lesson.playhead.beside() != nullptr && lesson.story == nullptr &&
+                       !lesson.is_at(LessonPlace::last_question) && !lesson.is_at(LessonPlace::task) &&
+                       !lesson.is_at(LessonPlace::end);
+  LessonLook look = lesson_look(
+      lesson, form, compact ? compact_sizes(form) : sizes_of(form, lesson.playhead.seen().servers.size()));
+  look.is_compact = compact;
+  return look;
+}
+
+Rect lesson_head_area(const ShownLesson& lesson, const LessonLook& look, const Rect& view) {
+  constexpr float kLectureHead = 124, kMinPhoneClusters = 456;
+  Rect head = head_of(look.form, view);
+  if (!look.is_compact) return head;
+  head.min.y -= px(look.form == LessonForm::lecture ? 12 : 8);
+  head.max.y = look.form == LessonForm::lecture ? view.min.y + px(kLectureHead)
+                                                : view.max.y - px(look.sizes.foot + kMinPhoneClusters) -
+                                                      lesson_side_height(lesson, look, view);
+  return head;
 }
 
 LessonLayout draw_lesson_picture(Context& context, const Rect& view, float head, const ShownLesson& lesson,
                                  LessonLook& look) {
   const Asked& asked = lesson.question.asked();
   const Observation& seen = lesson.playhead.seen();
-  const bool compares = lesson.playhead.beside() != nullptr;
   const LessonForm form = look.form;
   const bool disks = lesson.is_at(LessonPlace::task) && form == LessonForm::wide && seen.has_log &&
                      lesson.play.scenario().world.disk.max_us > 0;
@@ -192,6 +201,7 @@ LessonLayout draw_lesson_picture(Context& context, const Rect& view, float head,
     layout = lay_out_lesson(form, view, head, rows,
                             side - px(look.sizes.option_pitch) * static_cast<float>(rows_saved));
   }
+  if (look.is_compact) layout.foot.min.y = view.max.y - px(look.sizes.foot);
   // One value needs no columns: what servers hold stands beside the stage, and below both what is chosen, or
   // what is asked.
   const bool single = one_value(seen) && form == LessonForm::wide;
@@ -233,37 +243,32 @@ LessonLayout draw_lesson_picture(Context& context, const Rect& view, float head,
         context, lesson, {{view.min.x, head + px(12)}, {view.max.x, layout.foot.min.y - px(8)}}, look);
   } else if (lesson.is_at(LessonPlace::task) && uses_tray(lesson.task.tools())) {
     layout.side = {};
-  } else if (lesson.story != nullptr) {
-    layout.side = draw_story(context, lesson,
-                             {{view.min.x, head + px(4)}, {view.max.x, layout.foot.min.y - px(6)}}, look);
-  } else if (compares) {
-    layout.side = draw_both_sides(context, lesson,
-                                  {{view.min.x, head + px(8)},
-                                   {view.max.x, layout.foot.min.y - px(form == LessonForm::phone     ? 12
-                                                                       : form == LessonForm::lecture ? 6
-                                                                                                     : 0)}},
-                                  look);
-  } else if (uses_shop_view(lesson.play.scenario(), seen)) {
-    layout.side = draw_shop_lesson(
-        context, view, head, {side, lesson.is_at(LessonPlace::task), lesson.is_at(LessonPlace::hook)}, look);
-  } else if (const FocusStyle focus = focus_style_of(lesson.play, look); has_focus_view(seen, focus.focus)) {
-    const float wanted = form == LessonForm::phone ? layout.side.height() : side;
-    layout.side = draw_focused_picture(
-        context, {{view.min.x, head + px(8)}, {view.max.x, layout.legend.min.y}}, wanted, focus, look);
-    draw_lesson_legend(context, layout.legend, look);
   } else {
-    // In a lecture, a task's tools reach down into the legend's row.
-    if (form == LessonForm::lecture && lesson.is_at(LessonPlace::task) && layout.side.width() > 0)
-      layout.legend.max.x = layout.side.min.x;
-    if (layout.stage.width() > 0) draw_lesson_stage(context, layout.stage, look);
-    if (disks)
-      draw_memory_and_disk(context, layout.logs, look);
-    else if (layout.logs.width() > 0)
-      find_builtin(lesson.play.scenario().id) != nullptr ? draw_lesson_logs(context, layout.logs, look)
-                                                         : draw_lesson_state(context, layout.logs, look);
-    if (single && seen.has_log && !look.hides && layout.side.width() <= 0)
-      draw_chosen_value(context, below, look);
-    draw_lesson_legend(context, layout.legend, look);
+    using Kind = RunPicture::Kind;
+    RunPicture picture = picture_of(lesson, look);
+    const Kind kind = picture.kind(seen);
+    PictureCompanion companion{side, 0, lesson.is_at(LessonPlace::task), lesson.is_at(LessonPlace::hook),
+                               disks};
+    const Rect area = wide_picture_area(view, head, layout, form, kind == Kind::story);
+    if (kind == Kind::story || kind == Kind::comparison)
+      companion.reserve = place_strip(lesson, area, look, layout);
+    if (kind == Kind::story) {
+      // Servers share rows as they would without a question, so that the table stays the same.
+      lesson.story->refresh(context.frame.now_s, !look.still,
+                            lay_out_scene(area, phone()).table.height() / scale());
+      context.animating |= lesson.story->view().is_moving();
+    }
+    layout.side = draw_run_picture(context, view, head, layout, picture, look, companion);
+    if (kind == Kind::logs) {
+      // In a lecture, a task's tools reach down into the legend's row.
+      if (form == LessonForm::lecture && companion.is_task && layout.side.min.x > view.min.x)
+        layout.legend.max.x = layout.side.min.x;
+      if (single && seen.has_log && !look.hides && layout.side.width() <= 0)
+        draw_chosen_value(context, below, look);
+    }
+    if (kind == Kind::logs || kind == Kind::focus) draw_lesson_legend(context, layout.legend, look);
+    if (look.is_compact && lesson.lecture)
+      look.foot_legend = lecture_legend(context, layout.foot, picture.sides, look);
   }
   return layout;
 }
@@ -282,44 +287,45 @@ Figure lesson_figure(const ShownLesson& lesson) {
                 {compares ? 1400.0f : 1000.0f, 400 + logs},
                 sizes.legend,
                 {}};
-  if (lesson.story != nullptr)
-    return with_scene(std::move(figure), lesson.story->sides(), compares ? 1280 : 1000);
   const LessonLook present = lesson_look(lesson, LessonForm::wide, sizes);
-  if (!compares && uses_shop_view(lesson.play.scenario(), seen)) {
-    Figure shop = shop_figure(cluster_style_of(present));
-    figure.size = shop.size;
-    figure.draw = std::move(shop.draw);
-    return figure;
+  const RunPicture picture = picture_of(lesson, present);
+  switch (picture.kind(seen)) {
+    case RunPicture::Kind::story:
+      return with_scene(std::move(figure), lesson.story->sides(), compares ? 1280 : 1000);
+    case RunPicture::Kind::shop: {
+      Figure shop = shop_figure(cluster_style_of(present));
+      figure.size = shop.size;
+      figure.draw = std::move(shop.draw);
+      return figure;
+    }
+    case RunPicture::Kind::focus: {
+      const std::vector<LessonStep> steps;
+      const Figure view = focus_figure(
+          {{lesson.play.scenario(), steps, lesson.playhead.shown_us()}, seen, lesson.play.run().timeline()},
+          picture.focus);
+      figure.size = {view.size.x, 400 + view.size.y};
+      break;
+    }
+    default:
+      break;
   }
-  if (const FocusStyle focus = focus_style_of(lesson.play, present);
-      !compares && has_focus_view(seen, focus.focus)) {
-    const std::vector<LessonStep> steps;
-    const Figure view = focus_figure(
-        {{lesson.play.scenario(), steps, lesson.playhead.shown_us()}, seen, lesson.play.run().timeline()},
-        focus);
-    figure.size = {view.size.x, 400 + view.size.y};
-    figure.draw = [lesson, &sizes, focus](Context& context, const Rect& area) {
-      LessonLook look = lesson_look(lesson, LessonForm::wide, sizes);
-      const float split = area.min.y + px(400);
-      draw_lesson_stage(context, {area.min, {area.max.x, split}}, look);
+  // A figure has the cluster above the step's view or the logs.
+  figure.draw = [lesson, &sizes, logs](Context& context, const Rect& area) {
+    LessonLook look = lesson_look(lesson, LessonForm::wide, sizes);
+    RunPicture shown = picture_of(lesson, look);
+    const RunPicture::Kind kind = shown.kind(look.seen);
+    if (kind == RunPicture::Kind::comparison) {
+      draw_lesson_sides(context, area, shown.sides, look, false);
+      return look.drawn;
+    }
+    const float split = kind == RunPicture::Kind::focus ? area.min.y + px(400) : area.max.y - px(logs);
+    draw_lesson_stage(context, {area.min, {area.max.x, split}}, look);
+    if (kind == RunPicture::Kind::focus) {
       const Frame frame = frame_of(context, look);
       Context of_look = context.with(frame);
-      look.drawn.bits |= draw_focus_view(of_look, {{area.min.x, split}, area.max}, focus).bits;
-      return look.drawn;
-    };
-    return figure;
-  }
-  figure.draw = [lesson, &seen, &sizes, compares, logs, servers](Context& context, const Rect& area) {
-    LessonLook look = lesson_look(lesson, compares ? LessonForm::low : LessonForm::wide, sizes);
-    if (compares) {
-      LessonLook other = lesson_look(lesson, look.form, sizes, true);
-      look.clients = other.clients = false;
-      draw_sides(context, lay_out_sides(LessonForm::wide, area, servers, false), lesson_side_names(lesson),
-                 {&look, &other});
-      look.drawn.bits |= other.drawn.bits;
+      look.drawn.bits |= draw_focus_view(of_look, {{area.min.x, split}, area.max}, shown.focus).bits;
     } else {
-      const float split = area.max.y - px(logs), margin = one_value(seen) ? area.width() / 4 : 0;
-      draw_lesson_stage(context, {area.min, {area.max.x, split}}, look);
+      const float margin = one_value(look.seen) ? area.width() / 4 : 0;
       draw_lesson_logs(context, {{area.min.x + margin, split}, {area.max.x - margin, area.max.y}}, look);
     }
     return look.drawn;

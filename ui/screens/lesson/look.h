@@ -13,6 +13,7 @@
 #include "ui/views/common/question.h"
 #include "ui/views/common/sentence.h"
 #include "ui/views/logs/entry_focus.h"
+#include "ui/views/logs/legend/legend.h"
 #include "ui/views/logs/log_view.h"
 
 namespace paxoscope::ui {
@@ -36,6 +37,8 @@ struct LessonSizes {
   float foot, next_height, next_words;
 };
 const LessonSizes& sizes_of(LessonForm form, size_t servers = 3);
+/// Returns the sizes for LessonLook::is_compact.
+const LessonSizes& compact_sizes(LessonForm form);
 LessonForm form_of(float css_width, float css_height, bool lecture);
 /// A lecture is designed in pixels of a 1280 × 720 picture. Its title of 44 is drawn with the type that a lesson has for
 /// its title of 36, so that one atlas serves both.
@@ -74,6 +77,9 @@ struct LessonLook {
   bool ballots = false;                ///< Each server's ballot or term is written on it.
   const Emphasis* emphasis = nullptr;  ///< See LessonPlay::emphasis().
   bool client_status = true;           ///< A comparison shows the outcome of the last request.
+  /// The picture is two clusters that need the space, so the text and the options make do with less.
+  bool is_compact = false;
+  std::vector<LegendItem> foot_legend = {};  ///< A lecture's foot shows these items in place of its note.
 
   /// A question's options are drawn in the lesson's sizes.
   operator OptionStyle() const {

@@ -6,7 +6,6 @@
 #include "base/text.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/common/revision.h"
-#include "ui/screens/lesson/bare_comparison.h"
 #include "ui/screens/lesson/focus_layout.h"
 #include "ui/screens/lesson/lesson_head.h"
 #include "ui/screens/lesson/lesson_words.h"
@@ -72,11 +71,19 @@ void LessonScreen::begin_what_if() {
     paused.sentence.resize(end + 1);
   const LessonLook look = look_in(LessonForm::lecture);
   paused.hides = look.hides;
+  paused.shows_ballots = look.ballots;
   paused.focus = uses_tray(task_.tools()) ? StepFocus{.view = StepView::certificates}
                                           : focus_style_of(*play_, look).focus;
   if (playhead_.beside() != nullptr) paused.side_names = names_of_sides();
   question_.asked().stop_typing();
-  what_if_ = std::make_unique<WhatIfScreen>(play_->run(), std::move(paused));
+  paused.head_height = head_height_;
+  paused.scenario = &scenario();
+  const Run* run = &play_->run();
+  if (LessonStory* story = shown_story()) {
+    run = story->view().player().run();
+    paused.subject = story->view().subject();
+  }
+  what_if_ = std::make_unique<WhatIfScreen>(*run, std::move(paused));
 }
 
 void LessonScreen::end_what_if() {
@@ -297,9 +304,13 @@ LessonScreen::Wish LessonScreen::draw_side(Context& context, const Rect& area, c
     const std::vector<Offer> offers = lesson_offers(state());
     if (const std::optional<size_t> pressed = draw_offers(context, area, look, offers))
       return take_offer(context, offers[*pressed].kind);
+  } else if (look.is_compact && !lecture_) {
+    Asked options = question_.asked();
+    options.words.clear();  // The question is the heading.
+    if (const auto option = draw_options(context, area, look, options)) choose(*option);
   } else {
     // A lecture's heading is the question, and a scene needs the room, as in the lab's vote.
-    const bool is_row = lecture_ && shown_story() != nullptr && state().is_at_step();
+    const bool is_row = look.is_compact || (lecture_ && shown_story() != nullptr && state().is_at_step());
     if (const auto option = (is_row ? draw_option_row : draw_options)(context, area, look, question_.asked()))
       choose(*option);
   }
@@ -321,37 +332,6 @@ void LessonScreen::draw_traitor_task(Context& context, const Rect& body, LessonL
   follow(task_.use(*play_, moves.free_act));
 }
 
-LessonScreen::Wish LessonScreen::draw_bare_comparison(Context& context, const Rect& view, TopBarView& bar,
-                                                      const std::string& next_title) {
-  const ShownLesson lesson = state();
-  const LessonForm form = lecture_ ? LessonForm::lecture : LessonForm::phone;
-  LessonLook left = lesson_look(lesson, form, bare_comparison_sizes(form));
-  LessonLook right = lesson_look(lesson, form, bare_comparison_sizes(form), true);
-  left.clients = right.clients = false;  // the corners speak of them
-  Asked& asked = question_.asked();
-  const JudgedAnswer& answer = question_.judged();
-  const bool asks = asked.open && !asked.words.empty();
-  BareComparison shown{asks ? asked.words : lesson_heading(lesson),
-                       lesson_sentence(lesson),
-                       names_of_sides(),
-                       {&left, &right},
-                       foot(next_title)};
-  if (!told_.values.empty()) append_item(shown.caption, " ", told_.values);
-  if (lesson_side_height(lesson, left, view) > 0) shown.asked = &asked;
-  if (left.rests && !lecture_ && !answer.words.empty()) {
-    shown.verdict = [&](ImVec2 at) { draw_judged_answer(context, at, answer, form); };
-    if (!answer.right && !answer.because.empty())
-      shown.because = concat("**", answer.words, "?** ", answer.because);
-  }
-  const BarePress press = ui::draw_bare_comparison(context, view, shown, terms_);
-  if (press.option) choose(*press.option);
-  Wish wish = take_press(press.foot);
-  if (form == LessonForm::phone &&
-      draw_lesson_bar(context, press.bar, play_->lesson().track, bar) == BarPress::lab)
-    wish = Wish::lab;
-  return wish;
-}
-
 LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarView& bar,
                                       const std::string& next_title) {
   exports_packages_ = can_share(outer, ShareKind::lms_package);
@@ -368,14 +348,9 @@ LessonScreen::Wish LessonScreen::draw(Context& outer, const Rect& view, TopBarVi
   }
   const ShownLesson lesson = state();
   const LessonForm form = form_of(view.width() / scale(), view.height() / scale(), lecture_);
-  const bool has_own_layout = lesson.is_at(LessonPlace::last_question) || lesson.is_at(LessonPlace::task) ||
-                              lesson.is_at(LessonPlace::end);
-  if (playhead_.beside() != nullptr && !has_own_layout && lesson.story == nullptr &&
-      (form == LessonForm::lecture || form == LessonForm::phone))
-    return draw_bare_comparison(context, view, bar, next_title);
-
-  LessonLook look = look_in(form);
-  const float head = draw_lesson_head(context, head_of(form, view), lesson, look, terms_);
+  LessonLook look = screen_look(lesson, form);
+  const float head = draw_lesson_head(context, lesson_head_area(lesson, look, view), lesson, look, terms_);
+  head_height_ = (head - view.min.y) / scale();
   const LessonLayout layout = draw_lesson_picture(context, view, head, lesson, look);
   if (lesson.is_at(LessonPlace::task) && uses_tray(task_.tools()))
     draw_traitor_task(context, {{view.min.x, head + px(8)}, {view.max.x, layout.foot.min.y - px(8)}}, look);

@@ -2,7 +2,6 @@
 // one; the lab shows the same run when it is opened from here.
 #pragma once
 
-#include <array>
 #include <memory>
 #include <optional>
 #include <string>
@@ -86,7 +85,7 @@ class LessonScreen {
     return lesson_look(state(), form, sizes_of(form, playhead_.beside()->servers.size()), true);
   }
   /// Requires a comparison.
-  std::array<SideName, 2> names_of_sides() const { return lesson_side_names(state()); }
+  SideNames names_of_sides() const { return lesson_side_names(state()); }
   /// Starts to replay the way to the current step. Returns its length in seconds, which may be 0.
   double replay_step() {
     if (play_->again() && !playhead_.begin_moving(*play_)) arrive();
@@ -125,9 +124,6 @@ class LessonScreen {
   Wish draw_side(Context& context, const Rect& area, const LessonLook& look);
   /// Draws the picture and the tray of a task in which the student plays a traitor.
   void draw_traitor_task(Context& context, const Rect& body, LessonLook& look);
-  /// Draws a lecture's or a phone's comparison, which gives the whole screen to the two clusters.
-  Wish draw_bare_comparison(Context& context, const Rect& view, TopBarView& bar,
-                            const std::string& next_title);
 
   std::unique_ptr<LessonPlay> play_;
   std::unique_ptr<WhatIfScreen> what_if_;  ///< Null except in a lecture.
@@ -140,6 +136,7 @@ class LessonScreen {
   bool in_lab_ = false, lecture_ = false, ends_route_ = false, exports_packages_ = true;
   double now_s_ = 0, pointer_s_ = 0;  ///< when the pointer moved last
   Rect scrolling_;                    ///< LessonLook::scrolling of the last frame.
+  float head_height_ = 0;  ///< Of the last frame's text, in CSS pixels.
   std::string news_;
 };
 

@@ -2,13 +2,14 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
 
 #include "base/text.h"
-#include "protocols.h"
-#include "ui/chrome/topbar.h"
+#include "ui/chrome/wrapped_text.h"
 #include "ui/kit/values.h"
 #include "ui/kit/widgets.h"
 #include "ui/screens/lesson/parts.h"
+#include "ui/screens/player/comparison_painter.h"
 #include "ui/views/logs/entry_claims.h"
 
 namespace paxoscope::ui {
@@ -21,165 +22,128 @@ const LessonSizes kTight = {24, 32, 16, 22,             28, 14,  //
                                 22, {58, 26},         13, 11, 24, 26,            //
                                 12, 30,   44, 52, 16,       64, 40, 16};
 
-constexpr const char* kSideNames[] = {"Left", "Right"};
+/// What a side's client has requested last, and what has become of that.
+struct ClientStatus {
+  std::string place;  ///< " at A", or empty.
+  std::string command;
+  std::string word;
+  std::string time;
+  ImU32 colour = ink.line2;  ///< It is this neutral one while the client waits.
+};
 
-/// A lesson's text says left and right even where the sides are stacked, so this goes before a stacked side's name. Sides with one
-/// protocol are called that already.
-std::string stacked_side_prefix(const std::array<LessonLook*, 2>& looks, size_t side, bool is_stacked) {
-  return is_stacked && looks[0]->seen.protocol != looks[1]->seen.protocol ? concat(kSideNames[side], ": ") : std::string();
-}
-
-/// What was asked last, and what has become of it.
-const OperationView* asked_last(const LessonLook& look) {
+std::optional<ClientStatus> client_status_of(const LessonLook& look) {
   const OperationView* last = nullptr;
   for (const OperationView& operation : look.seen.operations)
     if (look.client_status && operation.invoked_us <= look.shown_us) last = &operation;
-  return last;
+  if (last == nullptr) return std::nullopt;
+  // A signing client hears from every server, so it is at none of them.
+  ClientStatus status{look.seen.byzantine.is_signed ? "" : concat(" at ", server_name(look.seen, last->server)),
+                      last->command, "Waiting", "for " + seconds(look.shown_us - last->invoked_us)};
+  if (last->end == OperationEnd::open || last->returned_us > look.shown_us) return status;
+  status.time = "after " + seconds(last->returned_us - last->invoked_us);
+  status.colour = last->end == OperationEnd::ok ? ink.ok : ink.danger;
+  status.word = last->end == OperationEnd::failed ? "Failed"
+                : last->end != OperationEnd::ok   ? "No reply"
+                : last->result.empty()            ? "Succeeded"
+                                                  : "Returned " + last->result;
+  return status;
 }
 
-const LogCell* cell_of(const OperationView& operation, const Observation& seen, bool* final) {
-  for (const ServerView& server : seen.servers)
-    for (const LogCell& cell : server.cells) {
-      if (cell.attempt_id != operation.attempt_id || cell.label != operation.command) continue;
-      *final = *final || cell.index <= server.decided_index;
-      if (*final || &server == &seen.servers.back()) return &cell;
-    }
-  return nullptr;
+/// Returns the width of the status's mark, command and word.
+float client_status_width(const ClientStatus& status, float size) {
+  return px(size * 1.55f) + text_width(Font::regular, size, status.command + ":") +
+         text_width(Font::semibold, size, status.word);
 }
 
-/// Returns " at A". A signing client hears from every server, so it is at none of them.
-std::string client_place(const OperationView& operation, const Observation& seen) {
-  return seen.byzantine.is_signed ? std::string() : concat(" at ", server_name(seen, operation.server));
-}
-
-struct SideAnswer {
-  std::string word, time;
-  ImU32 colour;
-};
-
-SideAnswer answer_of(const OperationView& operation, const LessonLook& look) {
-  const bool ended = operation.end != OperationEnd::open && operation.returned_us <= look.shown_us;
-  if (!ended) return {"Waiting", "for " + seconds(look.shown_us - operation.invoked_us), ink.line2};
-  const std::string after = "after " + seconds(operation.returned_us - operation.invoked_us);
-  if (operation.end == OperationEnd::ok) return {operation.result.empty() ? "Succeeded" : "Returned " + operation.result, after, ink.ok};
-  return {operation.end == OperationEnd::failed ? "Failed" : "No reply", after, ink.danger};
-}
-
-/// Three quarters of a ring.
-void waiting_mark(ImVec2 centre, float radius) {
-  canvas().AddCircle(centre, radius, ink.line2, 32, line_width(2.5f));
-  arc(canvas(), centre, radius, 0.7f, ink.text, line_width(2.5f));
-}
-
-/// The name of the side, and what its client was told: that is what differs first.
-void draw_band(Context& context, const Rect& band, const std::string& prefix, const std::string& name, const LessonLook& look) {
-  const std::string title = prefix + name;
-  const OperationView* operation = asked_last(look);
-  const float unit = band.height() / px(52), middle = band.middle().y;
-  const SideAnswer answer = operation != nullptr ? answer_of(*operation, look) : SideAnswer{"", "", ink.line2};
-  const bool done = answer.colour == ink.ok, ended = answer.colour != ink.line2;
-  rounded_rect(canvas(), band, px(8), done ? mix(ink.bg0, ink.ok, 0.2f) : ink.bg1, ended ? answer.colour : ink.line2,
-               line_width(ended ? 2 : 1));
-  const float word_css = std::clamp(26 * unit, 17.0f, 26.0f), small = 14;
-  // A long name gives way to the answer. A wide band also keeps room for the command, without which the answer could be
-  // taken for that of a later one.
-  const float command = band.width() < px(400) ? 0 : px(78 * unit + 16);
-  const float told = operation == nullptr ? 0 : text_width(Font::semibold, word_css, answer.word) + px(word_css * 1.4f + 8) + command;
-  const float room = band.width() - px(40 * unit) - told, wished = std::clamp(20 * unit, 15.0f, 20.0f);
-  const float name_css = text_width(Font::semibold, wished, title) <= room ? wished : 13;
-  const float name_end = band.min.x + px(20 * unit) + text_width(Font::semibold, name_css, title);
-  text({band.min.x + px(20 * unit), middle}, Font::semibold, name_css, ink.text, title, room);
-  if (operation == nullptr) {
-    context.semantics.add("side", SemanticRole::heading, name, "", band);
-    return;
+/// Writes the status in one row. As room gets scarce, it leaves out the client, the time and the command.
+void write_status(const Rect& row, Align align, float size, const ClientStatus& status, bool with_details) {
+  constexpr float kDetailSize = 14;
+  const std::string client = "client" + status.place;
+  const float gap = px(10), middle = row.middle().y, radius = size * 0.47f;
+  float width = client_status_width(status, size);
+  const bool has_command = width <= row.width();
+  const auto adds = [&](const std::string& detail) {
+    const float more = gap + text_width(Font::regular, kDetailSize, detail);
+    if (!with_details || width + more > row.width()) return false;
+    width += more;
+    return true;
+  };
+  const bool has_time = adds(status.time), has_client = has_time && adds(client);
+  float x = align == Align::right && has_command ? row.max.x - width : row.min.x;
+  if (has_client) x += text({x, middle + px(1)}, Font::regular, kDetailSize, ink.text2, client) + gap;
+  const ImVec2 mark{x + px(radius), middle};
+  if (status.colour == ink.line2) {
+    canvas().AddCircle(mark, px(radius - 1), ink.line2, 32, line_width(2.5f));
+    arc(canvas(), mark, px(radius - 1), 0.7f, ink.text, line_width(2.5f));
+  } else {
+    quorum_mark(canvas(), mark, radius, status.colour == ink.ok);
   }
-  // From the right end; what has no room is left out.
-  float x = band.max.x - px(20 * unit);
-  const auto room_for = [&](float width) { return x - width > name_end + px(16); };
-  if (const float width = text_width(Font::regular, small, answer.time);
-      room_for(width + text_width(Font::semibold, word_css, answer.word) + px(word_css * 1.6f + 10 + 60))) {
-    text(canvas(), {x, middle + px(1)}, Align::right, Font::regular, small, ink.text2, answer.time);
-    x -= width + px(10);
-  }
-  x -= text_width(Font::semibold, word_css, answer.word);
-  text({x, middle}, Font::semibold, word_css, ink.text, answer.word);
-  x -= px(word_css * 0.9f);
-  const ImVec2 mark{x, middle};
-  if (!ended) waiting_mark(mark, px(word_css * 0.5f));
-  else quorum_mark(canvas(), mark, word_css * 0.5f, done);
-  x -= px(word_css * 0.5f + 14 * unit);
-  const float cell = std::max(px(64 * unit), text_width(Font::mono, look.sizes.cell_words, operation->command) + px(12));
-  if (room_for(cell)) {
-    const Rect box{{std::round(x - cell), middle - px(14 * unit)}, {std::round(x), middle + px(14 * unit)}};
-    bool final = false;
-    // A client that has no answer does not know what has become of its entry.
-    const LogCell* entry = done ? cell_of(*operation, look.seen, &final) : nullptr;
-    const Frame frame = frame_of(context, look);
-    const RequestColours colours(look.seen, look.timeline);
-    if (entry != nullptr)
-      draw_log_cell(context.with(frame), box, *entry, final,
-                    {.text_size = look.sizes.words, .shows_epoch = false, .details = false, .colours = &colours});
-    else {
-      rounded_rect(canvas(), box, px(4), ink.bg0, ink.line2, px(1));
-      text(canvas(), {box.middle().x, middle}, Align::centre, Font::mono, look.sizes.words, ink.text, operation->command);
-    }
-    x = box.min.x - px(10);
-  }
-  const std::string client = "client" + client_place(*operation, look.seen);
-  if (room_for(text_width(Font::regular, small, client)))
-    text(canvas(), {x, middle + px(1)}, Align::right, Font::regular, small, ink.text2, client);
-  context.semantics.add("side", SemanticRole::heading, name,
-                        concat("Client", client_place(*operation, look.seen), ", ", operation->command, ": ",
-                               answer.word, " ", answer.time), band);
+  x += px(size * 1.3f);
+  if (has_command) x += text({x, middle}, Font::regular, size, ink.text, status.command + ":") + px(size * 0.25f);
+  x += elided_text({x, middle}, Font::semibold, size, ink.text, status.word, row.max.x - x + 1);
+  if (has_time) text({x + gap, middle + px(1)}, Font::regular, kDetailSize, ink.text2, status.time);
 }
 
-/// A side's name in the upper left corner of its cluster: the protocol, its addition, and a line for the client's status.
-class Corner {
+bool shows_clients(const LessonSides& sides) {
+  return !is_compact(sides.form) || sides.question == nullptr || sides.question->about.has(Topic::clients);
+}
+
+/// A side's name and its client's status. They share the head's row, or stand in the cluster's corner.
+class SideHead {
  public:
-  Corner(const Rect& area, const SideName& name, bool lecture, const std::string& prefix)
-      : name_(name.whole()), protocol_(prefix + name.title), addition_(name.addition),
-        size_(lecture ? 18 : 13), title_size_(lecture ? 23 : 15), line_(px(size_ * 1.3f)), width_(std::round(area.width() * 0.39f)),
-        at_{area.min.x + px(12), area.min.y} {
-    title_size_ = fitting_size(Font::semibold, title_size_, size_, protocol_, width_);
-    title_width_ = text_width(Font::semibold, title_size_, protocol_);
-    one_line_ = title_width_ + px(6) + text_width(Font::regular, size_, addition_) <= width_;
-  }
-
-  /// The space that it takes with a status.
-  Rect rect() const {
-    const float addition = one_line_ ? 0 : sentence(nullptr, at_, width_, style(), addition_);
-    return {at_, {at_.x + width_, at_.y + px(title_size_ * 1.25f) + addition + line_}};
-  }
-
-  /// `operation` null: there is no status.
-  void draw(Context& context, const OperationView* operation, const LessonLook& look) const {
-    const float title_line = px(title_size_ * 1.25f);
-    text({at_.x, at_.y + title_line / 2}, Font::semibold, title_size_, ink.text, protocol_);
-    if (one_line_ && operation != nullptr) text({at_.x + title_width_ + px(6), at_.y + title_line / 2 + px(1)}, Font::regular, size_, ink.text2, addition_);
-    else sentence(&canvas(), {at_.x, at_.y + title_line}, width_, style(), addition_);
-    std::string status;
-    if (operation != nullptr) {
-      const SideAnswer answer = answer_of(*operation, look);
-      const float radius = size_ * 0.45f, left = at_.x + px(2 * radius + 6);
-      const ImVec2 mark{at_.x + px(radius), rect().max.y - line_ / 2};
-      if (answer.colour == ink.line2) waiting_mark(mark, px(radius - 1));
-      else quorum_mark(canvas(), mark, radius, answer.colour == ink.ok);
-      const std::string whole = concat(operation->command, ": ", answer.word);
-      const bool fits = left + text_width(Font::regular, size_, whole) <= at_.x + width_;
-      elided_text({left, mark.y}, Font::regular, size_, ink.text, fits ? whole : answer.word, at_.x + width_ - left);
-      status = concat("Client", client_place(*operation, look.seen), ", ", whole, " ", answer.time);
+  SideHead(const ComparisonLayout& layout, const LessonSides& sides, size_t side)
+      : name_(sides.names[side]), title_(name_), box_(layout[side].head), is_corner_(box_.width() <= 0) {
+    // A lesson's text says left and right even of stacked sides. Sides with one protocol are called that already.
+    if (is_stacked(layout) && sides.looks[0].seen.protocol != sides.looks[1].seen.protocol)
+      title_ = concat(kSidePlaces[side], ": ", name_);
+    if (shows_clients(sides)) status_ = client_status_of(sides.looks[side]);
+    const bool is_large = is_corner_ ? sides.form == LessonForm::lecture : box_.height() > px(48);
+    size_ = is_corner_ ? (is_large ? 18 : 13) : is_large ? 22 : 16;
+    title_size_ = !is_large ? 15 : is_corner_ ? 23 : 20;
+    if (!is_corner_) {
+      box_.max.y -= px(4);
+      return;
     }
-    context.semantics.add("side", SemanticRole::heading, name_, status, rect());
+    const Rect& cluster = layout[side].cluster;
+    const float left = cluster.min.x + px(12), width = std::round(cluster.width() * 0.39f);
+    title_size_ = fitting_size(Font::semibold, title_size_, size_, title_, width);
+    box_ = {{left, cluster.min.y},
+            {left + width, cluster.min.y + wrapped_text(nullptr, {}, width, title_style(), title_) + px(size_ * 1.3f)}};
+  }
+
+  [[nodiscard]] const Rect& box() const { return box_; }
+
+  void draw(Context& context) const {
+    Rect row = box_;
+    if (is_corner_) {
+      row.min.y += wrapped_text(&canvas(), box_.min, box_.width(), title_style(), title_);
+    } else {
+      const ImU32 colour = status_ ? status_->colour : ink.line2;
+      rounded_rect(canvas(), box_, px(8), colour == ink.ok ? mix(ink.bg0, ink.ok, 0.2f) : ink.bg1, colour,
+                   line_width(colour == ink.line2 ? 1 : 2));
+      row.min.x += px(size_ * 0.8f);
+      row.max.x -= px(size_ * 0.8f);
+      // A long name gives way to the status.
+      const float room = std::max(row.width() - (status_ ? client_status_width(*status_, size_) + px(14) : 0), row.width() * 0.4f);
+      row.min.x += elided_text({row.min.x, row.middle().y}, Font::semibold,
+                               fitting_size(Font::semibold, title_size_, 13, title_, room), ink.text, title_, room) + px(12);
+    }
+    if (status_) write_status(row, is_corner_ ? Align::left : Align::right, size_, *status_, !is_corner_);
+    context.semantics.add("side", SemanticRole::heading, name_,
+                          status_ ? concat("Client", status_->place, ", ", status_->command, ": ", status_->word, " ", status_->time) : "",
+                          box_);
   }
 
  private:
-  SentenceStyle style() const { return {size_, size_ * 1.3f, ink.text2, false, 0, Align::left}; }
+  [[nodiscard]] TextStyle title_style() const { return {Font::semibold, title_size_, title_size_ * 1.25f, ink.text}; }
 
-  std::string name_, protocol_, addition_;
-  float size_, title_size_, line_, width_;
-  ImVec2 at_;
-  float title_width_ = 0;
-  bool one_line_ = false;  ///< the addition fits after the protocol
+  std::string name_;
+  std::string title_;
+  std::optional<ClientStatus> status_;
+  Rect box_;
+  bool is_corner_;
+  float size_ = 0;
+  float title_size_ = 0;
 };
 
 /// Leaves in the picture only what an open question is about, and what its step emphasizes.
@@ -211,114 +175,61 @@ void draw_violation_note(Context& context, const LessonLook& look, ImVec2 top, f
   context.semantics.add("violation", SemanticRole::text, kWords, "", around(middle, half, px(size) / 2));
 }
 
-void draw_clock(Context& context, const SidesLayout& layout, TimeUs shown_us) {
-  if (layout.clock.width() <= 0) return;
-  const Rect& pill = layout.clock;
-  const float x = pill.middle().x, middle = pill.middle().y;
-  if (!layout.stacked) hairline(canvas(), {x, pill.max.y}, {x, layout.parts[0].legend.min.y}, ink.line);
+/// Returns the clock's place on the divider. It is empty if the sides are stacked, or have no head row.
+Rect clock_place(const ComparisonLayout& layout) {
+  const Rect& head = layout[0].head;
+  if (is_stacked(layout) || head.width() <= 0) return {};
+  return around({std::round((head.max.x + layout[1].head.min.x) / 2), head.max.y + px(head.height() > px(48) ? 27 : 15)}, px(43), px(13));
+}
+
+void draw_clock(Context& context, const Rect& pill, TimeUs shown_us) {
+  const float middle = pill.middle().y;
   rounded_rect(canvas(), pill, pill.height() / 2, ink.bg0, ink.line2, px(1));
   text(canvas(), {pill.min.x + px(17), middle}, Align::centre, Font::icon, 13, ink.text2, icon::clock);
   text({pill.min.x + px(29), middle}, Font::mono, 14, ink.text, seconds(shown_us));
   context.semantics.add("clock", SemanticRole::text, "Simulated time", seconds(shown_us), pill);
 }
 
+/// Returns the shape of sides that have a head row, and their logs if `area` is wide enough.
+ComparisonShape roomy_shape(const Rect& area, const LessonSides& sides, float reserve) {
+  const LessonSizes& s = side_sizes(sides.form);
+  const bool large = area.width() >= px(1000);
+  ComparisonShape shape{false, px(large ? 16 : 8), px(6)};
+  SideShape side{px(large ? 56 : 40)};
+  if (area.width() >= px(1200)) {
+    const auto rows = static_cast<float>(sides.looks[0].seen.servers.size());
+    // The rows get closer during a question, so that the logs need not move beside the cluster.
+    const float body = area.height() - side.head, table = px(s.header + s.pitch.y * rows + s.count),
+                tight = std::min(table, px(s.header + 24 * rows + s.count));
+    const bool below = body - tight > reserve + px(sides.form == LessonForm::wide ? 215 : 240);
+    side.table = below ? std::clamp(body - px(260), tight, table) : table;
+    if (!below) shape.cluster_width = shape.side_width(area.width()) * 0.56f;
+  }
+  shape.sides = {side, side};
+  return shape;
+}
+
 }  // namespace
 
 const LessonSizes& side_sizes(LessonForm form) {
-  return form == LessonForm::wide || form == LessonForm::lecture ? kBeside : kTight;
+  return is_compact(form) ? sizes_of(form) : form == LessonForm::wide ? kBeside : kTight;
 }
 
-SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows, bool legends, float reserve) {
-  const LessonSizes& s = side_sizes(form);
-  SidesLayout layout;
-  layout.stacked = form == LessonForm::phone || (area.width() < px(900) && area.height() > area.width() * 0.7f);
-  const bool large = area.width() >= px(1000), logs = area.width() >= px(1200);
-  const float margin = px(large ? 24 : 12), band = px(large ? 52 : 36);
-  const float table = px(s.header + s.pitch.y * static_cast<float>(rows) + s.count);
-  for (size_t i = 0; i < 2; ++i) {
-    const auto at = static_cast<float>(i);
-    Rect side = area;
-    const float half = (layout.stacked ? area.height() : area.width()) / 2;
-    if (layout.stacked) side.min.y = std::round(area.min.y + half * at), side.max.y = std::round(side.min.y + half);
-    else side.min.x = std::round(area.min.x + half * at), side.max.x = std::round(side.min.x + half);
-    SidesLayout::Part& part = layout.parts[i];
-    // The outer margin is twice as wide as the inner one, so that both bands keep apart by as much.
-    const float left = layout.stacked || i == 0 ? margin : margin / 2, right = layout.stacked || i == 1 ? margin : margin / 2;
-    part.band = {{side.min.x + left, side.min.y}, {side.max.x - right, side.min.y + band}};
-    part.stage = {{part.band.min.x, part.band.max.y + px(4)}, {part.band.max.x, side.max.y}};
-    if (layout.stacked) continue;
-    part.legend = {{part.band.min.x, side.max.y - px(legends ? s.legend_row : 0)}, {part.band.max.x, side.max.y}};
-    part.stage.max.y = part.legend.min.y;
-    if (!logs) continue;
-    // The rows get closer during a question, so that the logs need not move beside the cluster.
-    const float tight = std::min(table, px(s.header + 24 * static_cast<float>(rows) + s.count));
-    const bool below = part.stage.height() - tight > reserve + px(form == LessonForm::wide ? 215 : 240);
-    part.logs = part.stage;
-    if (below) {
-      part.logs.min.y = part.stage.max.y = part.stage.max.y - std::clamp(part.stage.height() - px(260), tight, table);
-    } else {
-      part.logs.min.x = part.stage.max.x = std::round(part.stage.min.x + part.stage.width() * 0.56f);
-      const float free = part.logs.height() - table;
-      if (free > 0) part.logs.min.y += std::round(free / 2), part.logs.max.y -= std::round(free / 2);
-    }
-  }
-  if (layout.stacked) return layout;
-  const float x = std::round(area.middle().x), top = layout.parts[0].band.max.y + px(large ? 18 : 6);
-  layout.clock = {{x - px(43), top}, {x + px(43), top + px(26)}};
-  return layout;
-}
-
-std::array<SideName, 2> side_names(const Observation& left, const Observation& right, std::array<bool, 2> introduced) {
-  if (left.protocol == right.protocol) return {{{"Left"}, {"Right"}}};
-  const auto name_of = [](const std::string& id, bool known) -> SideName {
-    const auto* protocol = find_protocol(id);
-    const char* extension = protocol != nullptr ? protocol->info().extension : nullptr;
-    if (extension == nullptr) return {protocol_name(id)};
-    return {protocol_name(id.substr(0, id.find('-'))), concat("with ", known ? extension : "an extension")};
-  };
-  return {name_of(left.protocol, introduced[0]), name_of(right.protocol, introduced[1])};
-}
-
-void draw_sides(Context& context, const SidesLayout& layout, const std::array<SideName, 2>& names,
-                const std::array<LessonLook*, 2>& looks) {
-  for (size_t i = 0; i < 2; ++i) {
-    LessonLook& look = *looks[i];
-    const SidesLayout::Part& part = layout.parts[i];
-    context.semantics.name_side(kSideNames[i]);
-    draw_band(context, part.band, stacked_side_prefix(looks, i, layout.stacked), names[i].whole(), look);
-    ClusterStyle style = cluster_style_of(look);
-    style.instance = static_cast<int>(i) + 1;
-    style.keep_clear = layout.clock;
-    style.min_radius = std::max(style.min_radius, 23.5f);
-    // Full-size servers would hide the links of a flattened ring.
-    if (look.seen.servers.size() > 4 && part.stage.height() < px(280)) style.max_radius = style.min_radius = 25;
-    // Beside the logs a larger cluster has no room for cells.
-    if (look.seen.servers.size() > 3 && part.logs.width() > 0 && part.logs.min.x > part.stage.min.x) style.cell_count = 0;
-    draw_lesson_cluster(context, part.stage, style, look);
-    if (part.logs.width() > 0) draw_lesson_logs(context, part.logs, look);
-    draw_violation_note(context, look, {i == 0 ? part.band.min.x : part.band.max.x, part.band.max.y}, 16, i == 0 ? Align::left : Align::right);
-    if (part.legend.height() > 0) draw_lesson_legend(context, part.legend, look);
-  }
-  context.semantics.name_side({});
-  draw_clock(context, layout, looks[0]->shown_us);
-}
-
-bool draw_bare_sides(Context& context, const std::array<Rect, 2>& areas, const std::array<SideName, 2>& names,
-                     const std::array<LessonLook*, 2>& looks, const Asked* question) {
-  const bool lecture = looks[0]->form == LessonForm::lecture;
-  const bool with_status = question == nullptr || question->about.has(Topic::clients);
-  const bool is_stacked = areas[0].min.y < areas[1].min.y;
-  const std::array<Corner, 2> corners{Corner(areas[0], names[0], lecture, stacked_side_prefix(looks, 0, is_stacked)),
-                                      Corner(areas[1], names[1], lecture, stacked_side_prefix(looks, 1, is_stacked))};
-  // Both sides keep the same corner free, so that their servers stand alike.
-  const float note = shows_violation(*looks[0]) || shows_violation(*looks[1]) ? px(lecture ? 28 : 19) : 0;
-  const float corner_height = std::max(corners[0].rect().height(), corners[1].rect().height()) + note;
-  for (size_t i = 0; i < 2; ++i) {
-    LessonLook& look = *looks[i];
-    ClusterStyle style = cluster_style_of(look);
-    style.instance = static_cast<int>(i) + 1;
+void draw_lesson_side(Context& context, const ComparisonLayout& layout, LessonSides& sides, size_t side) {
+  LessonLook& look = sides.looks[side];
+  const SideLayout& place = layout[side];
+  const SideHead head(layout, sides, side);
+  const Rect& box = head.box();
+  look.clients = false;  // The head speaks of them.
+  ClusterStyle style = cluster_style_of(look);
+  style.instance = static_cast<int>(side) + 1;
+  if (is_compact(sides.form)) {
+    const bool lecture = sides.form == LessonForm::lecture;
+    // Both sides keep the same corner free, so that their servers stand alike.
+    const float note = shows_violation(sides.looks[0]) || shows_violation(sides.looks[1]) ? px(lecture ? 28 : 19) : 0;
+    const float corner = std::max(box.height(), SideHead(layout, sides, 1 - side).box().height()) + note;
+    style.keep_clear = {place.cluster.min, {box.max.x, box.min.y + corner}};
     style.crown_in_label = true;
-    style.keep_clear = {areas[i].min, {corners[i].rect().max.x, areas[i].min.y + corner_height}};
     style.cell_count = 1;
     style.max_radius = lecture ? 44 * kLecture : 22;
     style.min_radius = lecture ? 40 * kLecture : 16;
@@ -326,14 +237,59 @@ bool draw_bare_sides(Context& context, const std::array<Rect, 2>& areas, const s
     style.message_size = lecture ? 18 : 11;
     style.cell = {style.label_size * 4.6f, std::round(style.label_size * 1.6f)};
     if (lecture) style.links = ClusterStyle::Links::bold;
-    if (question != nullptr) focus_on_question(*question, look, style);
-    context.semantics.name_side(kSideNames[i]);
-    corners[i].draw(context, with_status ? asked_last(look) : nullptr, look);
-    draw_violation_note(context, look, {corners[i].rect().min.x, corners[i].rect().max.y}, style.label_size, Align::left);
-    draw_lesson_cluster(context, areas[i], style, look);
+    if (sides.question != nullptr) focus_on_question(*sides.question, look, style);
+  } else {
+    style.keep_clear = clock_place(layout);
+    style.min_radius = std::max(style.min_radius, 23.5f);
+    // Full-size servers would hide the links of a flattened ring.
+    if (look.seen.servers.size() > 4 && place.cluster.height() < px(280)) style.max_radius = style.min_radius = 25;
+    // Beside the logs a larger cluster has no room for cells.
+    if (look.seen.servers.size() > 3 && place.table.min.x > place.cluster.min.x) style.cell_count = 0;
   }
-  context.semantics.name_side({});
-  return with_status;
+  head.draw(context);
+  draw_lesson_cluster(context, place.cluster, style, look);
+  const bool at_right = side == 1 && !is_compact(sides.form);  // The clock is at its left.
+  draw_violation_note(context, look, {at_right ? box.max.x : box.min.x, box.max.y}, is_compact(sides.form) ? style.label_size : 16,
+                      at_right ? Align::right : Align::left);
+}
+
+void draw_lesson_sides(Context& context, const Rect& area, LessonSides& sides, LessonLook& look, bool with_legends, float reserve) {
+  const bool stacked = stacks_sides(area), compact = is_compact(sides.form);
+  const float legend = with_legends && !stacked && !compact ? px(side_sizes(sides.form).legend_row) : 0;
+  const Rect room{area.min, {area.max.x, area.max.y - legend}};
+  ComparisonShape shape = compact ? ComparisonShape{.margin = px(sides.form == LessonForm::lecture ? 8 : 0)} : roomy_shape(room, sides, reserve);
+  shape.is_stacked = stacked;
+  const ComparisonLayout layout = lay_out_sides(room, shape);
+  draw_sides(context, layout, [&](size_t side) {
+    LessonLook& own = sides.looks[side];
+    const SideLayout& place = layout[side];
+    draw_lesson_side(context, layout, sides, side);
+    if (place.table.width() > 0) draw_lesson_logs(context, place.table, own);
+    if (legend > 0) draw_lesson_legend(context, {{place.whole.min.x, room.max.y}, {place.whole.max.x, area.max.y}}, own);
+    if (own.picked) look.picked = own.picked;
+  });
+  if (const Rect pill = clock_place(layout); pill.width() > 0) draw_clock(context, pill, look.shown_us);
+  const SymbolSet& right = sides.looks[1].drawn;
+  look.drawn = sides.looks[0].drawn;
+  look.drawn.bits |= right.bits;
+  if (look.drawn.unlabelled_requests.empty()) look.drawn.unlabelled_requests = right.unlabelled_requests;
+  if (look.drawn.unlabelled_replies.empty()) look.drawn.unlabelled_replies = right.unlabelled_replies;
+}
+
+std::vector<LegendItem> lecture_legend(Context& context, const Rect& row, const LessonSides& sides, const LessonLook& look) {
+  SymbolSet symbols = look.drawn;
+  // Labels in the picture explain these, and the two protocols have different words for the states of entries.
+  for (const Symbol symbol : {Symbol::leader, Symbol::down, Symbol::decided, Symbol::accepted}) symbols.remove(symbol);
+  if (symbols.unlabelled_requests.empty()) symbols.remove(Symbol::request);
+  if (symbols.unlabelled_replies.empty()) symbols.remove(Symbol::reply);
+  std::vector<LegendItem> items = legend_items(symbols, frame_of(context, look), true);
+  if (!shows_clients(sides)) return items;
+  const auto draw_face = [](const Context& /*context*/, const Rect& rect) {
+    clock_symbol(canvas(), rect.middle(), rect.width() / 2, ink.text2);
+  };
+  items.insert(items.begin(), {seconds(look.shown_us), 0.9f, draw_face});
+  context.semantics.add("clock", SemanticRole::text, "Simulated time", seconds(look.shown_us), around(row.middle(), px(43), px(13)));
+  return items;
 }
 
 }  // namespace paxoscope::ui

@@ -1,46 +1,41 @@
-// A lesson of two runs under one clock: each side has a band that says what its client was told, a stage, and its logs where
-// there is room.
+// A lesson of two runs under one clock. Each side has its name, what its client was told, its cluster, and its
+// logs where there is room.
 #pragma once
 
-#include <array>
 #include <string>
+#include <vector>
 
+#include "ui/chrome/comparison_layout.h"
 #include "ui/screens/lesson/look.h"
+#include "ui/screens/player/side_names.h"
 
 namespace paxoscope::ui {
 
 struct Asked;
 
-struct SidesLayout {
-  struct Part {
-    Rect band, stage, logs, legend;  ///< width 0: not shown
-  };
-  std::array<Part, 2> parts;
-  Rect clock;          ///< width 0: there is no place for it
-  bool stacked = false;  ///< one above the other
-};
-/// Between `area.min.y` and `area.max.y`; `rows`: servers. A question may take `reserve` of that height at another step.
-SidesLayout lay_out_sides(LessonForm form, const Rect& area, size_t rows, bool legends = true, float reserve = 0);
-/// How the parts of one side are drawn in this form.
+/// Returns whether the clusters need all the space in this form. Each side's head then stands in its cluster's
+/// corner, and there are no logs.
+inline bool is_compact(LessonForm form) {
+  return form == LessonForm::lecture || form == LessonForm::phone;
+}
+/// Returns the sizes of one side's parts.
 const LessonSizes& side_sizes(LessonForm form);
 
-struct SideName {
-  std::string title;          ///< "Raft", or the side's place.
-  std::string addition = {};  ///< "with PreVote". May be empty.
-
-  std::string whole() const { return addition.empty() ? title : title + " " + addition; }
+struct LessonSides {
+  LessonForm form = LessonForm::wide;
+  SideNames names = {};
+  std::vector<LessonLook> looks = {};  ///< Left and right; empty unless the lesson is a comparison.
+  const Asked* question = nullptr;     ///< If one is open, compact sides hide whatever it is not about.
 };
-/// What a side is called. An addition to a protocol is named once it is `introduced`; of two equal ones each is called by its place.
-std::array<SideName, 2> side_names(const Observation& left, const Observation& right, std::array<bool, 2> introduced);
 
-/// `looks`: left and right.
-void draw_sides(Context& context, const SidesLayout& layout, const std::array<SideName, 2>& names,
-                const std::array<LessonLook*, 2>& looks);
-
-/// Draws only the two clusters, each with its name and its client's status in its corner: for a lecture or a phone, where they
-/// need all the space. Unless `question` is null, it hides whatever the question is not about. Returns whether it shows the
-/// clients' status.
-bool draw_bare_sides(Context& context, const std::array<Rect, 2>& areas, const std::array<SideName, 2>& names,
-                     const std::array<LessonLook*, 2>& looks, const Asked* question);
+/// Draws both sides, and notes in `look` what was drawn and picked. A question may take `reserve` of the
+/// height at another step.
+void draw_lesson_sides(Context& context, const Rect& area, LessonSides& sides, LessonLook& look,
+                       bool with_legends = true, float reserve = 0);
+/// Draws one side's head and cluster, for a caller that has its own tables.
+void draw_lesson_side(Context& context, const ComparisonLayout& layout, LessonSides& sides, size_t side);
+/// Returns the one legend of a lecture's two sides, which have been drawn into `look`. It begins with the clock.
+std::vector<LegendItem> lecture_legend(Context& context, const Rect& row, const LessonSides& sides,
+                                       const LessonLook& look);
 
 }  // namespace paxoscope::ui

@@ -2,16 +2,17 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <utility>
 
 #include "base/text.h"
 #include "ui/chrome/action_keys.h"
+#include "ui/chrome/layout.h"
 #include "ui/chrome/lms_package.h"
 #include "ui/kit/widgets.h"
-#include "ui/screens/lesson/focus_layout.h"
+#include "ui/screens/lesson/run_picture.h"
+#include "ui/views/cluster/shop_view.h"
 #include "ui/views/common/verdict_chip.h"
-#include "ui/views/logs/certificates/certificate_rows.h"
-#include "ui/views/logs/certificates/certificate_view.h"
 #include "view/describe_text.h"
 #include "view/spoken.h"
 
@@ -19,6 +20,7 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr double kSecondsPerEvent = 2;
+constexpr uint64_t kWhatIfLookahead = 20'000;  ///< How far a story looks ahead after each move.
 constexpr char kNothingMore[] = "Nothing more happens until you change something.";
 
 struct WhatIfButton {
@@ -92,6 +94,10 @@ WhatIfScreen::WhatIfScreen(const Run& run, PausedLesson lesson)
     : what_if_(run), lesson_(std::move(lesson)), first_event_(run.event()) {
   for (size_t side = 0; side < what_if_.sides() && !lesson_.hides; ++side)
     progress_.emplace_back(what_if_.run(side).simulation());
+  for (size_t side = 0; side < what_if_.sides() && lesson_.subject; ++side) {
+    stories_.push_back(std::make_unique<StoryView>(what_if_.run(side), StepChoice()));
+    subjects_[side] = *lesson_.subject;
+  }
   refresh();
 }
 
@@ -115,11 +121,20 @@ void WhatIfScreen::refresh() {
       reasons_ += lasting_faults(seen);
     }
     // Requests that ended during the script would crowd the picture. A comparison shows only the latest
-    // anyway, and a history needs them all.
-    if (what_if_.sides() == 1 && !seen.byzantine.is_signed && !shows_history(lesson_.focus.view))
+    // anyway, and a history and the shop need them all.
+    if (what_if_.sides() == 1 && !seen.byzantine.is_signed && !shows_history(lesson_.focus.view) &&
+        !uses_shop_view(*lesson_.scenario, seen))
       std::erase_if(seen.operations, [&](const OperationView& operation) {
         return operation.end != OperationEnd::open && operation.returned_event <= first_event_;
       });
+    if (!stories_.empty()) {
+      StoryView& story = *stories_[side];
+      story.player().advance(kWhatIfLookahead);
+      if (what_if_.has_news(side)) story.follow_step();
+      describe_scene(side);
+      seen.event.title = story.told().headline;
+      seen.event.reasons = story.told().reason;
+    }
     if (!what_if_.has_news(side)) continue;
     const EventView& event = seen.event;
     if (side == 0 || !what_if_.has_news(0)) {
@@ -136,6 +151,18 @@ void WhatIfScreen::refresh() {
   status_.clear();
   if (title_.ends_with('.')) title_.pop_back();
   announcement_ = spoken(concat(title_, ". ", reasons_));
+}
+
+void WhatIfScreen::describe_scene(size_t side) {
+  StoryView& story = *stories_[side];
+  // The lesson's view is one of the left side's.
+  if (find_subject(story.player().story().catalogue(), subjects_[side]) == nullptr)
+    subjects_[side] = Subject::logs;
+  story.refresh({.subject = subjects_[side],
+                 .names = {lesson_.side_names[side]},
+                 .table_height = table_height_,
+                 .has_motion = false});
+  subjects_[side] = story.subject();
 }
 
 void WhatIfScreen::set_status(std::string status, bool is_refusal) {
@@ -162,7 +189,7 @@ void WhatIfScreen::press(Control control) {
   playing_ = control == kPlay && !playing_;
   next_step_s_ = 0;
   if (control == kStep) {
-    if (what_if_.step()) return refresh();
+    if (step()) return refresh();
     set_status(kNothingMore, false);
   } else if (control == kHeal) {
     if (has_cut_link_) return act({.kind = ActionKind::heal_all});
@@ -177,6 +204,18 @@ void WhatIfScreen::pick(ServerId id) {
   if (!picked) return set_status(concat("That is not possible: ", picked.error().text, "."), true);
   if (const std::optional<Action>& action = *picked) return act(*action);
   set_status(picker_.prompt(seen_[0]), false);
+}
+
+bool WhatIfScreen::step() {
+  if (stories_.empty()) return what_if_.step();
+  return what_if_.step([&](size_t side) {
+    StoryPlayer& player = stories_[side]->player();
+    player.advance(kWhatIfLookahead);
+    const std::optional<StoryPlayer::Stop> stop = player.next_stop();
+    if (!stop || player.is_at_rest()) return false;
+    player.go_forward(*stop, subjects_[side], std::bind_front(seek_moment, std::ref(what_if_.run(side))));
+    return true;
+  });
 }
 
 void WhatIfScreen::step_back() {
@@ -225,7 +264,11 @@ LessonLook WhatIfScreen::look_of(size_t side) const {
                   alone ? EntryInQuestion() : entry_in_question(seen)};
   look.heartbeats = look.waits = look.news = true;
   look.timers = !picker_.waits();  // Their rings would hide those of the servers that can be clicked.
-  look.clients = alone;
+  // Clients would crowd the narrow cluster beside a view, so they stay only where that does not show a
+  // write's result.
+  look.clients = !has_focus_view(seen, lesson_.focus) || lesson_.focus.view == StepView::election ||
+                 lesson_.focus.view == StepView::suspicions;
+  look.ballots = !alone && lesson_.shows_ballots;  // The labels of a single cluster have them.
   look.hides = lesson_.hides;
   look.aim = picker_.aim();
   look.side = picker_.side();
@@ -259,63 +302,39 @@ void WhatIfScreen::draw_head(Context& context, const Rect& area) const {
   context.semantics.add("lesson text", SemanticRole::text, spoken(reasons_), "", room);
 }
 
-ServerId WhatIfScreen::draw_picture(Context& context, const Rect& area, bool narrow) {
-  const bool alone = what_if_.sides() == 1;
-  Rect first = area, second = area;
-  if (narrow)
-    first.max.y = second.min.y = std::round(area.middle().y);
-  else
-    first.max.x = second.min.x = std::round(area.min.x + area.width() * (alone ? 0.55f : 0.5f));
+ServerId WhatIfScreen::draw_picture(Context& context, const Rect& view, float head) {
   LessonLook look = look_of(0);
-  scrolling_ = {};
-  const bool shows_certificates = lesson_.focus.view == StepView::certificates;
-  const float last_line = area.max.y - slide_px(30);
-  const Rect one_line{{area.min.x + slide_px(12), last_line}, area.max};
-  if (alone && !shows_certificates && has_focus_view(look.seen, lesson_.focus)) {
-    // Clients would crowd the narrow cluster, so they stay only where the view does not show a write's
-    // result.
-    look.clients = lesson_.focus.view == StepView::election || lesson_.focus.view == StepView::suspicions;
-    draw_focused_picture(
-        context, {area.min, {area.max.x, last_line}}, 0,
-        with_picture({.focus = lesson_.focus, .hides = look.hides}, what_if_.run(0), look.seen, nullptr),
-        look);
-    scrolling_ = look.scrolling;
-    draw_changes(context, one_line, true);
-    return look.picked ? look.picked->a : 0;
-  }
-  if (alone) {
-    ClusterStyle style = cluster_style_of(look);
-    style.cell_count = 0;
-    draw_lesson_cluster(context, first, style, look);
-    const float split = second.max.y - slide_px(72);
-    const Rect logs{{second.min.x, second.min.y + slide_px(12)}, {second.max.x, split}};
-    if (shows_certificates && has_certificates(look.seen)) {
-      const Frame frame = frame_of(context, look);
-      Context of_look = context.with(frame);
-      // With an index of its own, the view leaves alone the one that the paused step shows.
-      const LogIndex index = std::max<LogIndex>(newest_certificate_index(look.seen), 1);
-      draw_certificates(of_look, logs, {.index = index, .zoom = 7.0f / 6, .notes = !look.hides});
-    } else {
-      draw_lesson_logs(context, logs, look);
+  LessonLayout layout = lay_out_lesson(look.form, view, head, look.seen.servers.size(), 0);
+  RunPicture picture{.scenario = *lesson_.scenario, .fits_shop = view.width() > view.height()};
+  if (const bool is_story = !stories_.empty(); is_story || what_if_.sides() == 2) {
+    layout.stage = wide_picture_area(view, head, layout, look.form, is_story);
+    table_height_ = lay_out_scene(layout.stage, phone()).table.height() / scale();
+    layout.stage.max.y = is_story ? layout.legend.min.y : layout.stage.max.y - lecture_option_row(false);
+    for (size_t side = 0; side < stories_.size(); ++side) {
+      describe_scene(side);
+      picture.scene.push_back(stories_[side]->sides().data());
     }
-    draw_changes(context, {{second.min.x + slide_px(12), split}, second.max}, false);
-    return look.picked ? look.picked->a : 0;
+    if (!is_story) picture.sides = {look.form, lesson_.side_names, {look, look_of(1)}};
+  } else {
+    picture.focus =
+        with_picture({.focus = lesson_.focus, .hides = look.hides}, what_if_.run(0), look.seen, nullptr);
   }
-  second.max.y = last_line;
-  first.max.y = std::min(first.max.y, last_line);
-  hairline(canvas(), second.min, first.max, ink.line);
-  LessonLook right = look_of(1);
-  draw_bare_sides(context, {first, second}, lesson_.side_names, {&look, &right}, nullptr);
-  draw_changes(context, one_line, true);
-  return look.picked ? look.picked->a : right.picked ? right.picked->a : 0;
+  Context own{context.frame,     context.selection, context.timeline_view, memory_,
+              context.semantics, context.commands,  context.animating};
+  Rect room = view;
+  // The shop's caption reaches down to the foot, where the changes stand here.
+  if (picture.kind(look.seen) == RunPicture::Kind::shop && shop_contradicts_itself(look.seen))
+    room.max.y -= layout.legend.height();
+  draw_run_picture(own, room, head, layout, picture, look);
+  scrolling_ = look.scrolling;
+  return look.picked ? look.picked->a : 0;
 }
 
-void WhatIfScreen::draw_changes(Context& context, const Rect& area, bool one_line) const {
-  ImVec2 at{area.min.x, area.min.y + slide_px(18)};
-  const float heading = text(at, Font::semibold, 18, ink.accent, "Your changes");
-  one_line ? at.x += heading + slide_px(16) : at.y += slide_px(32);
+void WhatIfScreen::draw_changes(Context& context, const Rect& row) const {
+  ImVec2 at{row.min.x + slide_px(12), row.middle().y};
+  at.x += text(at, Font::semibold, 18, ink.accent, "Your changes") + slide_px(16);
   // The oldest changes give way to the newest.
-  const float room = area.max.x - at.x;
+  const float room = row.max.x - at.x;
   const auto list_from = [&](size_t first) {
     std::string list = first == 0 ? "" : "…";
     for (size_t i = first; i < changes_.size(); ++i) append_item(list, ", ", changes_[i]);
@@ -324,7 +343,7 @@ void WhatIfScreen::draw_changes(Context& context, const Rect& area, bool one_lin
   size_t first = 0;
   while (first + 1 < changes_.size() && text_width(Font::regular, 20, list_from(first)) > room) ++first;
   elided_text(at, Font::regular, 20, ink.text, list_from(first), room);
-  context.semantics.add("what if changes", SemanticRole::text, "Your changes", list_from(0), area);
+  context.semantics.add("what if changes", SemanticRole::text, "Your changes", list_from(0), row);
 }
 
 Rect WhatIfScreen::draw_verdicts(Context& context, Rect row) {
@@ -414,19 +433,24 @@ WhatIfScreen::Control WhatIfScreen::draw_controls(Context& context, const Rect& 
 
 bool WhatIfScreen::draw(Context& context, const Rect& view) {
   if (playing_ && context.frame.now_s >= next_step_s_) {
-    playing_ = what_if_.step();
+    playing_ = step();
     playing_ ? refresh() : set_status(kNothingMore, false);
     next_step_s_ = context.frame.now_s + kSecondsPerEvent;
   }
   const bool narrow = view.width() < std::max(view.height(), slide_px(1200));
   const float left = view.min.x + slide_px(16), right = view.max.x - slide_px(16);
-  const float row = slide_px(narrow ? 108 : 50), gap = slide_px(10);
+  const float row = slide_px(narrow ? 108 : 48), gap = slide_px(8);
   const Rect last_row{{left, view.max.y - gap - row}, {right, view.max.y - gap}};
-  const float foot = last_row.min.y - (narrow ? row + gap : 0) - slide_px(16);
-  const float head = view.min.y + slide_px(narrow ? 300 : 168), status = foot - slide_px(44);
+  const float foot = last_row.min.y - (narrow ? row + gap : 0) - slide_px(12), status = foot - slide_px(38);
+  // The picture begins where the lesson's does, and its foot is as high, so that the servers stay in place.
+  const float head =
+      view.min.y +
+      (narrow ? slide_px(300) : std::clamp(px(lesson_.head_height), slide_px(150), slide_px(195)));
+  const LessonSizes& sizes = sizes_of(LessonForm::lecture);
 
-  draw_head(context, {{left, view.min.y + slide_px(18)}, {right, head}});
-  const ServerId picked = draw_picture(context, {{left, head}, {right, status}}, narrow);
+  draw_head(context, {{left, view.min.y + slide_px(14)}, {right, head}});
+  const ServerId picked = draw_picture(context, {view.min, {view.max.x, foot + px(sizes.foot)}}, head);
+  draw_changes(context, {{left, foot - px(sizes.legend_row)}, {right, status}});
   const Rect status_row{{left, status}, {right, foot}};
   draw_status(context, status_.empty() ? draw_verdicts(context, status_row) : status_row);
   draw_progress({{view.min.x, foot}, view.max}, look_of(0), lesson_.progress);
@@ -435,7 +459,7 @@ bool WhatIfScreen::draw(Context& context, const Rect& view) {
   const Control pressed =
       std::min(above, draw_controls(context, last_row, narrow ? kStep : kPropose, kReturn));
 
-  if (!in_lms_package()) draw_keep_buttons(context, {right, view.min.y + slide_px(26)});
+  if (!in_lms_package()) draw_keep_buttons(context, {right, view.min.y + slide_px(22)});
 
   // These change what the frame was drawn from, so they come last.
   if (picked != 0 && picker_.waits()) pick(picked);

@@ -1,7 +1,6 @@
 #include "ui/screens/player/scene_painter.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 
 #include "base/text.h"
@@ -10,12 +9,13 @@
 #include "ui/chrome/search/page_scroll.h"
 #include "ui/chrome/wrapped_text.h"
 #include "ui/kit/widgets.h"
-#include "ui/screens/player/story_column.h"
+#include "ui/screens/player/comparison_painter.h"
 
 namespace paxoscope::ui {
 namespace {
 
 using SceneSide = StoryView::Side;
+using SceneSides = std::span<const SceneSide* const>;
 
 constexpr float kComparedClusterShare = 0.44f;
 constexpr float kRoomyClusterHeight = 300;  ///< In CSS pixels.
@@ -61,47 +61,41 @@ float write_side(Canvas* target, const Rect& area, const SceneSide& side, const 
                             opening_sentences(side.told.reason));
 }
 
-/// The heights of a comparison's parts, in device pixels.
-struct ComparisonPlan {
-  bool is_stacked = false;
-  float margin = px(phone() ? 10 : 20);
-  float gap = px(6);
-  float side_width = 0;
-  float remark = 0;  ///< With the gap under it.
-  std::array<float, 2> words = {};
-  std::array<float, 2> pictures = {};
-
-  /// A height of 0 stands for any.
-  ComparisonPlan(ImVec2 size, std::span<const SceneSide> sides, const SceneStyle& style)
-      : is_stacked(size.x < px(860) && (size.y == 0 || size.x < 3 * size.y)) {
-    const float whole = size.x - 2 * margin;
-    side_width = is_stacked ? whole : std::floor(whole / 2) - margin;
-    if (!style.remark.empty()) remark = remark_card_height(whole, closing_style(), style.remark) + gap;
-    // Sides without words leave room for larger clusters, which paper needs.
-    const float min_picture = px(phone()                            ? 180
-                                 : is_stacked && !style.tells_sides ? kRoomyClusterHeight
-                                                                    : 220);
-    for (const size_t side : {0U, 1U}) {
-      words[side] = write_side(nullptr, {{}, {side_width, 0}}, sides[side], style);
-      pictures[side] =
-          std::max(min_picture, subject_picture_height(side_width * (1 - kComparedClusterShare),
-                                                       sides[side].scene.picture(), compared_text_size()));
-    }
-    if (is_stacked) return;
-    // The pictures keep their place from step to step, unless the words need more than their usual room.
-    words.fill(std::max({words[0], words[1], remark > 0 || !style.tells_sides ? 0 : px(122)}));
-    pictures.fill(std::max({pictures[0], pictures[1], size.y - words[0] - remark - 2 * gap}));
+/// Returns what the sides need in `area`, under or above a remark of this height. An area without
+/// height stands for a figure, which may have any.
+ComparisonShape scene_shape(const Rect& area, SceneSides sides, const SceneStyle& style, float remark) {
+  ComparisonShape shape{stacks_sides(area.height() > 0 ? area : Rect{{}, {area.width(), area.width()}}, true),
+                        px(phone() ? 10 : 20), px(6)};
+  const float width = shape.side_width(area.width());
+  shape.cluster_width = std::round(width * kComparedClusterShare);
+  // Sides without words leave room for larger clusters, which paper needs.
+  const float min_picture = px(phone()                                  ? 180
+                               : shape.is_stacked && !style.tells_sides ? kRoomyClusterHeight
+                                                                        : 220);
+  auto& [left, right] = shape.sides;
+  for (const size_t side : {0U, 1U}) {
+    SideShape& own = shape.sides[side];
+    own.head = write_side(nullptr, {{}, {width, 0}}, *sides[side], style);
+    own.table = subject_picture_height(width - shape.cluster_width, sides[side]->scene.picture(),
+                                       compared_text_size());
+    own.height = own.head + std::max(min_picture, own.table);
   }
+  if (shape.is_stacked) return shape;
+  // The pictures keep their place from step to step, unless the words need more than their usual room.
+  left.head = right.head = std::max({left.head, right.head, remark > 0 || !style.tells_sides ? 0 : px(122)});
+  left.height = right.height = std::max(left.head + std::max({min_picture, left.table, right.table}),
+                                        area.height() - remark - 2 * shape.gap);
+  return shape;
+}
 
-  [[nodiscard]] float side_height(size_t side) const { return words[side] + pictures[side] + gap; }
-  [[nodiscard]] float height() const {
-    return gap + side_height(0) + remark + (is_stacked ? side_height(1) : 0);
-  }
-};
+/// Returns the height of both sides, with a gap above and below them.
+float scene_height(const ComparisonShape& shape) {
+  return 2 * shape.gap + shape.sides[0].height + (shape.is_stacked ? shape.gap + shape.sides[1].height : 0);
+}
 
 class SidesPainter {
  public:
-  SidesPainter(Context& context, std::span<const SceneSide> sides, const SceneStyle& style)
+  SidesPainter(Context& context, SceneSides sides, const SceneStyle& style)
       : context_(context), sides_(sides), style_(style) {}
 
   std::optional<Item> draw(const Rect& area) {
@@ -112,86 +106,96 @@ class SidesPainter {
  private:
   void on_side(size_t side, const SceneStyle::DrawSide& draw) {
     if (style_.on_side) return style_.on_side(context_, side, draw);
-    const Frame frame = context_.frame.with(sides_[side].seen, *sides_[side].timeline);
+    const Frame frame = context_.frame.with(sides_[side]->seen, *sides_[side]->timeline);
     Context own = context_.with(frame);
-    if (sides_.size() == 2) own.semantics.name_side(side == 0 ? "Left" : "Right");
     draw(own);
-    own.semantics.name_side({});
   }
 
   void draw_cluster_of(Context& own, size_t side, const Rect& area) {
-    StageStyle stage = sides_[side].stage;
+    StageStyle stage = sides_[side]->stage;
     stage.is_passive = !style_.on_side;
     stage.instance = stage.is_passive ? static_cast<int>(side) : 0;
     // A message has another ID on the right.
     stage.aim = side == 1 && style_.aim == Aim::message ? Aim::nothing : style_.aim;
-    if (const auto picked = sides_[side].scene.draw_cluster(own, area, stage, style_.ignores_pointer).picked)
+    if (const auto picked = sides_[side]->scene.draw_cluster(own, area, stage, style_.ignores_pointer).picked)
       picked_ = picked;
   }
 
   void draw_single(const Rect& area) {
-    const SceneLayout layout = lay_out_scene(area, phone());
-    const StepScene& scene = sides_[0].scene;
+    const SceneLayout layout = style_.places.value_or(lay_out_scene(area, phone()));
+    const StepScene& scene = sides_[0]->scene;
+    const ToldStep no_words;
     on_side(0, [&](Context& own) {
       draw_cluster_of(own, 0, layout.cluster);
-      draw_story_column(own, layout.table, {{}, scene.picture(), scene.change()});
+      if (layout.table.width() <= 0) return;
+      draw_story_column(
+          own, layout.table,
+          style_.column != nullptr ? *style_.column : StoryColumn{no_words, scene.picture(), scene.change()});
     });
   }
 
-  void draw_side(Context& own, size_t side, const Rect& area, float words_height) {
-    const SceneSide& shown = sides_[side];
-    const Rect words{area.min, {area.max.x, area.min.y + write_side(&canvas(), area, shown, style_)}};
+  void draw_side(Context& own, size_t side, const SideLayout& place) {
+    const SceneSide& shown = *sides_[side];
+    const Rect& head = place.head;
     own.semantics.add(
         "stage title", SemanticRole::heading,
         style_.tells_sides ? concat(shown.name, ": ", shown.told.headline) : shown.name,
         style_.tells_sides ? concat(shown.note, shown.note.empty() ? "" : ". ", shown.told.reason) : "",
-        words);
-    const float top = area.min.y + words_height,
-                split = area.min.x + std::round(area.width() * kComparedClusterShare);
-    draw_cluster_of(own, side, {{area.min.x - px(phone() ? 8 : 14), top}, {split, area.max.y}});
-    const SubjectPicture& picture = shown.scene.picture();
-    const float height = subject_picture_height(area.max.x - split, picture, compared_text_size()),
-                table_top = top + std::round(std::max(area.max.y - top - height, 0.0f) / 2);
-    draw_subject_picture(own, {{split, table_top}, {area.max.x, table_top + height}}, picture,
-                         compared_text_size(), shown.scene.change());
+        head.min, {head.max.x, head.min.y + write_side(&canvas(), head, shown, style_)});
+    // The cluster has a margin of its own.
+    draw_cluster_of(own, side,
+                    {{place.cluster.min.x - px(phone() ? 8 : 14), place.cluster.min.y}, place.cluster.max});
+    draw_subject_picture(own, place.table, shown.scene.picture(), compared_text_size(), shown.scene.change());
   }
 
   void draw_comparison(const Rect& area) {
-    const ComparisonPlan plan({area.width(), area.height()}, sides_, style_);
+    const float margin = px(phone() ? 10 : 20), width = area.width() - 2 * margin;
+    const float card = style_.remark.empty() ? 0 : remark_card_height(width, closing_style(), style_.remark),
+                remark = card > 0 ? card + px(6) : 0;
+    const ComparisonShape shape = scene_shape(area, sides_, style_, remark);
+    const float height = scene_height(shape) + remark;
     auto& scroll = context_.memory.of<PageScroll>("comparison");
     const Within within(context_, area);
-    scroll.begin(context_, area, plan.height());
-    const float top = scroll.top() + plan.gap, left = area.min.x + plan.margin;
+    scroll.begin(context_, area, height);
     // In a column, the remark comes first, where it is seen without scrolling.
-    ImVec2 corner{left, top + (plan.is_stacked ? plan.remark : 0)};
-    for (const size_t side : {0U, 1U}) {
-      const Rect place{corner, {corner.x + plan.side_width, corner.y + plan.side_height(side) - plan.gap}};
-      on_side(side, [&](Context& own) { draw_side(own, side, place, plan.words[side]); });
-      plan.is_stacked ? corner.y += plan.side_height(0) : corner.x += plan.side_width + 2 * plan.margin;
+    const float first = scroll.top() + shape.gap, top = first + (shape.is_stacked ? remark : 0),
+                bottom = top + shape.sides[0].height;
+    const ComparisonLayout layout = lay_out_sides({{area.min.x, top}, {area.max.x, bottom}}, shape);
+    draw_sides(context_, layout, [&](size_t side) {
+      on_side(side, [&](Context& own) { draw_side(own, side, layout[side]); });
+    });
+    if (remark > 0) {
+      const ImVec2 corner{area.min.x + margin, shape.is_stacked ? first : bottom + shape.gap};
+      const Rect box{corner, {corner.x + width, corner.y + card}};
+      draw_remark_card(box, closing_style(), style_.remark);
+      context_.semantics.add("remark", SemanticRole::text, style_.remark_label, style_.remark, box);
     }
-    const float split = std::round(area.middle().x), bottom = top + plan.side_height(0);
-    if (!plan.is_stacked) hairline(canvas(), {split, top}, {split, bottom - plan.gap}, ink.line);
-    if (plan.remark > 0) {
-      const float remark_top = plan.is_stacked ? top : bottom;
-      const Rect card{{left, remark_top}, {area.max.x - plan.margin, remark_top + plan.remark - plan.gap}};
-      draw_remark_card(card, closing_style(), style_.remark);
-      context_.semantics.add("remark", SemanticRole::text, style_.remark_label, style_.remark, card);
-    }
-    scroll.end(plan.height());
+    scroll.end(height);
     scroll.handle_arrow_keys(context_);
   }
 
   Context& context_;
-  std::span<const SceneSide> sides_;
+  SceneSides sides_;
   const SceneStyle& style_;
   std::optional<Item> picked_;
 };
 
 }  // namespace
 
-std::optional<Item> draw_scene(Context& context, const Rect& area, std::span<const SceneSide> sides,
+std::vector<const SceneSide*> addresses_of(std::span<const SceneSide> sides) {
+  std::vector<const SceneSide*> addresses;
+  for (const SceneSide& side : sides) addresses.push_back(&side);
+  return addresses;
+}
+
+std::optional<Item> draw_scene(Context& context, const Rect& area, SceneSides sides,
                                const SceneStyle& style) {
   return SidesPainter(context, sides, style).draw(area);
+}
+
+std::optional<Item> draw_scene(Context& context, const Rect& area, std::span<const SceneSide> sides,
+                               const SceneStyle& style) {
+  return draw_scene(context, area, addresses_of(sides), style);
 }
 
 Figure with_scene(Figure figure, std::span<const SceneSide> sides, float css_width) {
@@ -202,7 +206,7 @@ Figure with_scene(Figure figure, std::span<const SceneSide> sides, float css_wid
   const float table_width =
       lay_out_scene({{}, {px(css_width), px(kRoomyClusterHeight)}}, false).table.width();
   const float height =
-      sides.size() == 2 ? ComparisonPlan({px(css_width), 0}, sides, style).height()
+      sides.size() == 2 ? scene_height(scene_shape({{}, {px(css_width), 0}}, addresses_of(sides), style, 0))
                         : std::max(px(kRoomyClusterHeight),
                                    subject_picture_height(table_width, sides[0].scene.picture(), kTableText) +
                                        px(kSpareHeight));

@@ -79,6 +79,7 @@ bool StoryView::refresh(const Setting& setting) {
   if (arrival_ && (arrival_->to != events || setting.is_playing)) arrival_.reset();
   is_at_rest_ = player_.is_at_rest() && !setting.is_start;
   subject_ = setting.subject;
+  if (player_.sides() == 1) sides_[0].name = setting.names[0];
   const auto max_rows = [&] {
     return setting.table_height > 0 ? rows_that_fit(setting.table_height, subject_) : SIZE_MAX;
   };
@@ -131,7 +132,7 @@ bool StoryView::refresh(const Setting& setting) {
 }
 
 LogWindow StoryView::observe(size_t side, const StoryStep* step) {
-  const uint32_t count = player_.sides() == 1 ? 24 : 8;
+  const uint32_t count = player_.sides() == 1 && sides_[0].name.empty() ? 24 : 8;
   const ObservedRun& run = player_.story(side).run();
   const std::unique_ptr<ClusterFacts> facts = run.facts_at(run.event());
   LogIndex last = 0;
@@ -226,7 +227,7 @@ void StoryView::describe_scene(size_t side, const StoryStep* step, Subject subje
                                size_t max_rows, const Setting& setting) {
   const Story& story = player_.story(side);
   Side& shown = sides_[side];
-  const bool is_compared = player_.sides() == 2;
+  const bool is_compared = player_.sides() == 2 || !shown.name.empty();
   std::vector<ServerSet> mergeable;
   if (setting.is_start)
     mergeable = {~ServerSet{0}};

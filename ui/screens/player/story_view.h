@@ -28,7 +28,7 @@ class StoryView {
 
   struct Setting {
     Subject subject = Subject::logs;  ///< The open view.
-    SideNames names = {};
+    SideNames names = {};             ///< A single run with a name is described as one side of a comparison.
     std::array<const ProgressReport*, 2> reports = {};  ///< Null while there is no verdict.
     const Repair* repair = nullptr;
     std::span<const LessonStep> narration = {};
