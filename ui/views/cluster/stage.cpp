@@ -177,6 +177,8 @@ ClusterResult draw_stage(Context& context, const Rect& area, const StageStyle& s
     if (context.frame.scenario.world.regions.empty() && seen.servers.size() <= 7)
       cluster.labels = ClusterStyle::Labels::one_entry;
     if (!phone()) cluster.label_size = 16, cluster.message_size = 14, cluster.min_radius = 15;
+    // Beside its table, one side of a comparison is narrow, and full-size servers would cover their links.
+    if (!style.has_heading && !phone() && seen.servers.size() > 3 && area.width() < px(340)) cluster.max_radius = 22;
   }
   if (style.is_passive) cluster.input = ClusterStyle::Input::aim;
   cluster.aim = style.aim;
