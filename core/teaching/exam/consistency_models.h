@@ -7,8 +7,6 @@
 
 namespace paxoscope::exam {
 
-inline constexpr uint32_t kConsistencyModelsKind = 20;
-
 /// Returns "write x=1", "read y=1", or "read y=nil" if the read found no value.
 std::string keyed_caption(const OperationView& operation);
 /// Returns "writes 2" or "reads 1", for a history of one key.

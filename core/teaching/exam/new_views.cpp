@@ -5,6 +5,7 @@
 #include <set>
 
 #include "base/text.h"
+#include "exam/kind_numbers.h"
 #include "exam/kinds.h"
 #include "exam/pbft_draft.h"
 #include "replica/byzantine_support.h"

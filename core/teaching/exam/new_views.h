@@ -6,10 +6,9 @@
 #include <vector>
 
 #include "exam/exam.h"
+#include "exam/kind_numbers.h"
 
 namespace paxoscope::exam {
-
-inline constexpr uint32_t kNewViewKind = 16;
 
 /// The certificate that one ViewChange holds for one index.
 struct ReportedCertificate {

@@ -11,6 +11,7 @@
 #include "engine/run/properties/log_ballots.h"
 #include "engine/run/run_inputs.h"
 #include "exam/consistency_models.h"
+#include "exam/kind_numbers.h"
 #include "exam/marked_html.h"
 #include "exam/new_views.h"
 #include "exam/sheet_diagrams.h"
@@ -113,21 +114,21 @@ std::string picture(const Question& question) {
   Observation seen = open(question.at)->observe({1, 24});
   hide_log(seen, question.hidden);
   switch (question.kind) {
-    case 4:
-    case 5: return acceptors(seen);
-    case 6: return history_svg(seen, false);
+    case kAcceptorRepliesKind:
+    case kChosenValuesKind: return acceptors(seen);
+    case kHistoriesKind: return history_svg(seen, false);
     case kConsistencyModelsKind: return history_svg(seen, true);
-    case 9:
-    case 21:
-    case 14:
-    case 15:
-    case 26:
+    case kQuorumSizesKind:
+    case kTwoGeneralsKind:
+    case kByzantineQuorumsKind:
+    case kCertificatesKind:
+    case kJointConsensusKind:
       return "";
     case kNewViewKind:
       return view_changes(*open(question.at));
-    case 10:
-    case 22:
-    case 11: return links(seen);
+    case kPartitionsKind:
+    case kTerminationKind:
+    case kBallotElectionsKind: return links(seen);
     case kLogicalClocksKind: return clock_diagram_svg(*open(question.at));
     case kFailureDetectorsKind: return detector_question_html(question);
     default: return logs(seen, question.hidden);

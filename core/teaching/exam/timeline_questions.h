@@ -4,10 +4,9 @@
 #include <string>
 
 #include "exam/exam.h"
+#include "exam/kind_numbers.h"
 
 namespace paxoscope::exam {
-
-inline constexpr uint32_t kLogicalClocksKind = 17, kFailureDetectorsKind = 18;
 
 inline bool has_timeline_picture(const Question& question) {
   return question.kind == kLogicalClocksKind || question.kind == kFailureDetectorsKind;

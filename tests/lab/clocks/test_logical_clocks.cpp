@@ -2,6 +2,7 @@
 #include "engine/file/writer.h"
 #include "engine/run/journal_text.h"
 #include "engine/run/properties/logical_clocks.h"
+#include "exam/kind_numbers.h"
 #include "exam/timeline_questions.h"
 #include "tests/lab/byzantine/played_run.h"
 #include "tests/lab/clocks/second_answers.h"

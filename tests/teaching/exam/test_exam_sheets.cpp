@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "exam/exam.h"
+#include "exam/kind_numbers.h"
 #include "exam/marked_html.h"
 #include "exam/new_views.h"
 #include "exam/sheets.h"

@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "exam/consistency_models.h"
+#include "exam/kind_numbers.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/history/history_view.h"

@@ -9,8 +9,8 @@
 #include "analysis/subjects/step_picture.h"
 #include "base/text.h"
 #include "exam/consistency_models.h"
+#include "exam/kind_numbers.h"
 #include "history/run_consistency.h"
-#include "ui/screens/practice/question_kinds.h"
 #include "ui/views/logs/certificates/certificate_layout.h"
 #include "ui/views/logs/certificates/certificate_view.h"
 #include "ui/views/logs/state_table/state_table.h"
@@ -228,56 +228,56 @@ ProofOutcome describe_proof_outcome(const ProofMoment& moment) {
   ProofOutcome outcome;
   SubjectPicture& picture = outcome.picture;
   switch (moment.question.kind) {
-    case question_kind::kAcceptorReplies:
+    case exam::kAcceptorRepliesKind:
       outcome.view = View::acceptors;
       picture.conclusion = acceptor_reply_line(moment);
       break;
-    case question_kind::kChosenValues:
+    case exam::kChosenValuesKind:
       outcome.view = View::acceptors;
       picture.conclusion = {chosen_value_span(moment.seen)};
       break;
-    case question_kind::kHistories:
+    case exam::kHistoriesKind:
       picture.conclusion = linearization_line(moment);
       break;
-    case question_kind::kPartitions:
+    case exam::kPartitionsKind:
       picture = partition_outcome(moment);
       break;
-    case question_kind::kBallotElections:
+    case exam::kBallotElectionsKind:
       picture.servers = lab_picture_of(moment.run, moment.seen, Subject::election).servers;
       break;
-    case question_kind::kAdoptedLogs:
+    case exam::kAdoptedLogsKind:
       picture = lab_picture_of(moment.run, moment.seen, Subject::logs);
       picture.conclusion =
           step_picture(moment.run.simulation(), moment.seen, StepView::leader_change, nullptr, false)
               .conclusion;
       break;
-    case question_kind::kFutures:
+    case exam::kFuturesKind:
       picture = future_outcome(moment);
       break;
-    case question_kind::kByzantineQuorums:
-    case question_kind::kCertificates:
+    case exam::kByzantineQuorumsKind:
+    case exam::kCertificatesKind:
       outcome.view = View::certificates;
       break;
-    case question_kind::kBroadcastOrders:
+    case exam::kBroadcastOrdersKind:
       outcome.view = View::logs;
       picture.conclusion = sender_order_line(moment);
       break;
     case exam::kConsistencyModelsKind:
       picture.summary = consistency_verdicts(moment);
       break;
-    case question_kind::kTwoGenerals:
+    case exam::kTwoGeneralsKind:
       outcome.view = View::events;
       break;
-    case question_kind::kTermination:
+    case exam::kTerminationKind:
       outcome.view = View::state_table;
       break;
-    case question_kind::kCancellations:
+    case exam::kCancellationsKind:
       picture = cancellation_outcome(moment);
       break;
-    case question_kind::kStopSigns:
+    case exam::kStopSignsKind:
       picture = stop_sign_outcome(moment);
       break;
-    case question_kind::kJointConsensus:
+    case exam::kJointConsensusKind:
       picture = joint_outcome(moment);
       break;
     default:

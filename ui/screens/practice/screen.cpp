@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "exam/consistency_models.h"
+#include "exam/kind_numbers.h"
 #include "exam/new_views.h"
 #include "exam/result_code.h"
 #include "ui/chrome/lms_package.h"
@@ -15,7 +16,6 @@
 #include "ui/screens/practice/assignment_forms.h"
 #include "ui/screens/practice/lesson_link.h"
 #include "ui/screens/practice/proof_outcome.h"
-#include "ui/screens/practice/question_kinds.h"
 #include "ui/screens/practice/timeline_picture.h"
 #include "ui/screens/practice/view_change_table.h"
 
@@ -31,14 +31,13 @@ constexpr std::string_view kStudentMemo = "student:";
 
 /// These questions are about who can reach whom, so they show the cluster and no table of logs.
 bool is_about_sets(const exam::Question& question) {
-  using namespace question_kind;
   const uint32_t kind = question.kind;
-  return kind == kQuorumSizes || kind == kPartitions || kind == kBallotElections || kind == kTwoGenerals ||
-         kind == kTermination || kind == kJointConsensus;
+  return kind == exam::kQuorumSizesKind || kind == exam::kPartitionsKind || kind == exam::kBallotElectionsKind || kind == exam::kTwoGeneralsKind ||
+         kind == exam::kTerminationKind || kind == exam::kJointConsensusKind;
 }
 /// These questions state PBFT's votes in their text, so they need no table of logs.
 bool is_about_votes(const exam::Question& question) {
-  return question.kind == question_kind::kByzantineQuorums || question.kind == question_kind::kCertificates;
+  return question.kind == exam::kByzantineQuorumsKind || question.kind == exam::kCertificatesKind;
 }
 
 /// The outcome of the proof that is shown, kept between frames.
@@ -187,12 +186,11 @@ void ExamScreen::show(size_t question, Place place) {
 /// Removes what is no part of the question: the checker's own marks on a history, and what a new leader sends
 /// at once, which would cover the picture at rest.
 void ExamScreen::calm_picture() {
-  using namespace question_kind;
   const uint32_t kind = now().question.kind;
-  if (kind == kHistories && place_ == Place::explained)
+  if (kind == exam::kHistoriesKind && place_ == Place::explained)
     mark_operation_to_remove(now().question, asked_of_, seen_);
   if (movement_.length_s <= 0 &&
-      (kind == kElections || kind == kLogMatching || kind == kStopSigns || kind == kJointConsensus))
+      (kind == exam::kElectionsKind || kind == exam::kLogMatchingKind || kind == exam::kStopSignsKind || kind == exam::kJointConsensusKind))
     seen_.messages.clear();
 }
 
@@ -483,13 +481,13 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   look.links = !question.sent;  // Among crashed servers, a partition may leave no working link to draw.
   look.rests = movement_.length_s <= 0;
   look.hides = open;
-  look.clients = !open && (!seen_.has_log || question.kind == question_kind::kReads);
+  look.clients = !open && (!seen_.has_log || question.kind == exam::kReadsKind);
   const float y = draw_head(context, head_of(form, view), wide ? LessonForm::wide : form);
 
   // Left what happens, right what servers hold and what can be answered; on a narrow screen below each other.
   const bool about_sets = is_about_sets(question),
              history =
-                 question.kind == question_kind::kHistories || question.kind == exam::kConsistencyModelsKind,
+                 question.kind == exam::kHistoriesKind || question.kind == exam::kConsistencyModelsKind,
              rows = question.several;
   const bool stated = is_about_votes(question);
   if (stated && !open) look.entry.index = 1;

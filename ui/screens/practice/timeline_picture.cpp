@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "exam/kind_numbers.h"
 #include "ui/views/subjects/election/suspicion_view.h"
 #include "ui/views/subjects/subject_view.h"
 #include "ui/views/timeline/clocks/clock_diagram.h"
