@@ -77,7 +77,6 @@ bool draw_termination(Rng& rng, Level level, Question& question) {
   run.pass(25'000);  // The votes are in, and PreCommit is in flight.
   for (const ServerId id : servers_in(participants & ~pre_committed))
     run.act("lose PreCommit A>" + server_label(id));
-  question.sent = run.moment();
   run.act("crash A");
   run.settle();
   for (const ServerId id : servers_in((participants & ~running) | restarted))

@@ -481,4 +481,19 @@ TEST_CASE(
   check_proof(shown, {{6}, 66191, 1, true, exam::Level::hard, true});
 }
 
+TEST_CASE("a question's picture has only the messages that are in flight at its moment") {
+  Shown shown("quorum-loss", 0, 1280);
+  for (const exam::Kind& kind : exam::kinds()) {
+    const std::string id = exam::plan_id({{kind.number}, 4, 1, true, exam::Level::medium, true});
+    CAPTURE(id);
+    REQUIRE(shown.app.open_exam(id));
+    shown.settle();
+    const std::vector<MessageView> in_flight =
+        exam::open(shown.app.exam_screen().moment())->observe({}).messages;
+    for (const MessageView& drawn : shown.app.exam_screen().seen().messages)
+      CHECK(std::any_of(in_flight.begin(), in_flight.end(),
+                        [&](const MessageView& message) { return message.id == drawn.id; }));
+  }
+}
+
 }  // namespace paxoscope::ui::proof_outcome_test

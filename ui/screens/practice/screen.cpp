@@ -166,14 +166,6 @@ void ExamScreen::show(size_t question, Place place) {
   seen_ = run_->observe(kWindow);
   // The log is removed at the source, so that no part of the screen, such as the legend, can give it away.
   if (place != Place::explained) exam::hide_log(seen_, now().question.hidden);
-  if (const std::optional<exam::Moment>& sent = now().question.sent) {
-    for (MessageView& message : exam::open(*sent)->observe(kWindow).messages) {
-      if (message.family == MessageFamily::heartbeat) continue;
-      message.sent_us = seen_.time_us - 3;  // It has almost arrived.
-      message.deliver_us = seen_.time_us + 1;
-      seen_.messages.push_back(std::move(message));
-    }
-  }
   asked_of_ = seen_;
   shown_us_ = run_->now_us();
   proof_ = SIZE_MAX;
@@ -474,11 +466,12 @@ void ExamScreen::draw_question(Context& context, const Rect& view, LessonForm fo
   LessonLook look{seen_,
                   run_->timeline(),
                   shown_us_,
-                  movement_.length_s <= 0 && !question.sent,
+                  movement_.length_s <= 0,
                   wide ? LessonForm::low : form,
                   sizes,
                   {}};
-  look.links = !question.sent;  // Among crashed servers, a partition may leave no working link to draw.
+  // Among crashed servers, a partition may leave no working link to draw.
+  look.links = question.kind != exam::kTerminationKind;
   look.rests = movement_.length_s <= 0;
   look.hides = open;
   look.clients = !open && (!seen_.has_log || question.kind == exam::kReadsKind);
