@@ -15,7 +15,7 @@ list(APPEND sources ${all_sources})
 list(REMOVE_DUPLICATES sources)
 list(FILTER sources EXCLUDE REGEX "/core/lab/engine/(history_picture|link)/")  # These two are libraries of their own.
 if(EMSCRIPTEN)  # Only the native programs use these.
-  list(FILTER sources EXCLUDE REGEX "/(atlas/atlas|debug/reload|debug/source_lines|export/etcd_[a-z]+|work/work_directory)\\.cpp$")
+  list(FILTER sources EXCLUDE REGEX "/(atlas/atlas|debug/condition_finder|debug/reload|debug/source_lines|debug/source_outline|export/etcd_[a-z]+|work/work_directory)\\.cpp$")
 endif()
 list(APPEND sources ${CMAKE_CURRENT_SOURCE_DIR}/engine/link/url_text.cpp)  # The page needs base64url for assignments, but not the rest of link/.
 if(PAXOSCOPE_PUBLISHING)

@@ -13,7 +13,7 @@ TEST_CASE("source lines: every place that an event names is a hook or a report i
     size_t count = 0;
     for (uint64_t event = 1; event < 60 && run->seek(event); ++event)
       for (const SourceLine& line : source_lines(*run, [&](size_t) { ++count; }))
-        places.emplace(line.file, line.line);
+        places.emplace(line.hook_file, line.hook_line);
     CHECK_MESSAGE(count > 0, std::string(protocol->info().id));
   }
   for (const auto& [file, line] : places) {

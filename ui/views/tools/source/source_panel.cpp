@@ -22,7 +22,8 @@ struct SourcePanelState {
 /// Returns the bottom of the row.
 float draw_source_line(Context& context, Scroll& scroll, float top, const SourceLine& line, size_t position) {
   const float left = scroll.area().min.x + px(16), right = scroll.area().max.x - px(12);
-  const Rect row{{left - px(8), top}, {right - px(64), top + px(line.values.empty() ? 46 : 62)}};
+  const float text_bottom = top + px(line.values.empty() ? 46 : 62);
+  const Rect row{{left - px(8), top}, {right - px(64), text_bottom + px(line.condition.empty() ? 0 : 24)}};
   const float width = row.max.x - left;
   if (hovered(scroll.clipped(row))) canvas().AddRectFilled(row.min, row.max, ink.bg2, px(6));
   hairline(canvas(), row.min, {right, top}, ink.line);
@@ -33,13 +34,21 @@ float draw_source_line(Context& context, Scroll& scroll, float top, const Source
               width - rule_width - px(12));
   elided_text({left, top + px(32)}, Font::mono, 12, ink.text, line.code, width);
   elided_text({left, top + px(49)}, Font::mono, 12, ink.text2, line.values, width);
+  if (!line.condition.empty()) {
+    const Rect mark{{left - px(4), text_bottom - px(2)}, {row.max.x - px(4), row.max.y - px(6)}};
+    canvas().AddRectFilled(mark.min, mark.max, with_alpha(ink.accent, 0.14f), px(4));
+    elided_text({left, mark.middle().y}, Font::mono, 12, ink.text, line.condition, width - px(8));
+  }
+  std::string description = concat(line.code, " ", line.values);
+  if (!line.condition.empty()) description += ". Decided by: " + line.condition;
   const std::string key = concat("source line ", position);
   if (context.semantics.focused(key) && !inside(row, scroll.area()))
     scroll.reveal(context, row.min.y, row.max.y);
-  if (hot_area(context, key, row, "Open " + place, concat(line.code, " ", line.values)))
+  if (hot_area(context, key, row, "Open " + place, description))
     ask(context, cmd::UseSourceLine{position, false});
   const Rect button = around({right - px(30), row.middle().y}, px(30), px(phone() ? 22 : 14));
-  if (bar_button(context, "debug " + key, button, {.word = "Debug", .label = "Debug at " + place}))
+  if (bar_button(context, "debug " + key, button,
+                 {.word = "Debug", .label = concat("Debug at ", line.hook_file, ":", line.hook_line)}))
     ask(context, cmd::UseSourceLine{position, true});
   return row.max.y;
 }

@@ -1,4 +1,5 @@
-// The Source tool of the desktop app: the file and line of each rule that the current event ran.
+// The Source tool of the desktop app: the file and line of each rule that the current event ran, and
+// the C++ of its conditions.
 #pragma once
 
 #include "ui/kit/view.h"
