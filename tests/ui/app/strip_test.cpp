@@ -78,7 +78,7 @@ TEST_CASE("strip: the Figure 8 lesson suggests the paper's five panels, under th
   for (const StripMoment& moment : slides->moments().suggestion())
     logs.push_back(logs_of(slides->moments().observe(moment)));
   CHECK(logs == std::vector<std::string>{"1*2 1*2 1* 1* 1*", "1*2 1*2 1* 1* 1*3", "1*24 1*2 1*2 1* 1*3",
-                                         "1*24 1*3*5* 1*3*5* 1*3*5* 1*3*5*", "1*2*4* 1*2*4* 1*2*4* 1* 1*3"});
+                                         "1*3 1*3 1*3 1*3 1*3", "1*2*4* 1*2*4* 1*2*4* 1* 1*3"});
 
   CHECK(slides->typed_names() == "A B C D E");
   REQUIRE(slides->rename_servers("S1").has_value());
@@ -86,6 +86,7 @@ TEST_CASE("strip: the Figure 8 lesson suggests the paper's five panels, under th
   const std::string svg = required(slides->still_svg(SlideKind::strip, {}));
   for (const std::string_view words :
        {"(a) Two replicas", "(b) S5 takes over", "(e) S1 commits up to index 3", "Server S1 crashes.",
+        "(d) The entry is overwritten", "S5 overwrites index 2",
         "Raft, 5 servers. (d) and (e) both continue from (c)."})
     CHECK_MESSAGE(says(svg, words), words, " is not in ", words_of(svg));
   for (const char* letter : {"B", "C", "D", "E"}) CHECK_FALSE(has_text(svg, letter));

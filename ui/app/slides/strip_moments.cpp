@@ -27,6 +27,32 @@ constexpr size_t kMaxNotableEvents = 60;    ///< For each branch.
 constexpr LogIndex kMaxNarrowLog = 6;       ///< Five panels have room for this many columns.
 constexpr size_t kSuggestedMoments = 5, kMinSuggestedMoments = 3;
 
+/// A panel of a paper's figure that its lesson never reaches. The lesson's script cannot change, because
+/// stored links replay it, so the strip branches off for this panel. Steps count the narrated ones from 0.
+struct PaperPanel {
+  std::string_view lesson;
+  size_t replaced_step;
+  size_t fork_step;
+  const char* action;
+  TimeUs after_us;
+  const char* branch;
+  const char* caption;
+};
+
+constexpr PaperPanel kPaperPanels[] = {
+    {"raft-figure-8", 7, 6, "restart A", 45'000, "Case (d) as in the paper",
+     "**A** restarts, and **E** overwrites index 2 on every server with its entry from term 3. A majority "
+     "had "
+     "stored `x=2`. If **A** had committed it in (c), a committed entry would now be lost."},
+};
+
+std::vector<std::string> server_letters() {
+  std::vector<std::string> letters;
+  while (letters.size() < kMaxServers)
+    letters.push_back(server_label(static_cast<ServerId>(letters.size() + 1)));
+  return letters;
+}
+
 /// Returns whether a step's title begins as a panel of a paper's figure does: "(a) ".
 bool has_panel_letter(std::string_view title) {
   return title.size() > 4 && title[0] == '(' && title.substr(2, 2) == ") ";
@@ -211,7 +237,9 @@ bool StripMoments::list_story_steps(Run& run) {
 void StripMoments::list_notable_events(const Run& run, bool may_suggest) {
   const Source& source = branches_[listed_];
   const Timeline& timeline = run.timeline();
-  const bool suggests = may_suggest && (!has_script_ || (listed_ != solution_ && !source.journal.empty()));
+  const bool suggests =
+      may_suggest &&
+      (!has_script_ || (listed_ != solution_ && !source.is_paper_panel && !source.journal.empty()));
   const Merit outline = suggests ? Merit::outline : Merit::none;
   const Merit filler = has_script_ || !may_suggest ? Merit::none : Merit::filler;
   const size_t limit = choices_.size() + kMaxNotableEvents;
@@ -239,6 +267,36 @@ void StripMoments::list_notable_events(const Run& run, bool may_suggest) {
     else if (mark.kind == MarkKind::action)
       add_choice(mark.event, concat("After “", mark_label(run.simulation(), mark, marking_names()), "”"),
                  Merit::none);
+  }
+}
+
+/// Suggests the panels of kPaperPanels in place of the script's steps. The steps remain among the choices.
+void StripMoments::add_paper_panels() {
+  for (const PaperPanel& panel : kPaperPanels) {
+    const Scenario& script = branches_[0].scenario;
+    if (script.id != panel.lesson || !script.edited_source.empty()) continue;
+    Run& run = run_at(0, branches_[0].last_event);
+    const std::vector<LessonStep> steps = narrated_steps(run);
+    // With other rules or another seed, the script may take another course.
+    if (panel.replaced_step >= steps.size() || !steps[panel.replaced_step].reached) continue;
+    const uint64_t fork = steps[panel.fork_step].event;
+    run.seek(fork);
+    if (const Result<Action> action = parse_action(panel.action); action && run.perform(*action)) {
+      run.seek_time(run.now_us() + panel.after_us);
+      StripMoment moment{branches_.size(), run.event(), "", panel.caption};
+      for (Choice& choice : choices_) {
+        if (choice.moment.branch != 0 || choice.moment.event != steps[panel.replaced_step].event) continue;
+        choice.merit = Merit::none;
+        moment.heading = choice.moment.heading;
+      }
+      moment.caption = mark_bare_servers(moment.caption, TextSubject(server_letters())).text;
+      choices_.push_back({moment, moment.heading, Merit::essential});
+      add_branch(panel.branch, run);
+      branches_.back().first_event = fork;
+      branches_.back().last_event = moment.event;
+      branches_.back().is_paper_panel = true;
+    }
+    branches_[0].run.reset();
   }
 }
 
@@ -272,7 +330,9 @@ bool StripMoments::prepare() {
       if (mark.kind == MarkKind::decided && mark.event > branches_[listed_].first_event) commit = &mark;
     const auto is_essential = [](const Choice& choice) { return choice.merit == Merit::essential; };
     const auto last_essential = std::find_if(choices_.rbegin(), choices_.rend(), is_essential);
-    const bool joins = last_essential != choices_.rend() && last_essential->moment.branch == 0;
+    const bool joins =
+        last_essential != choices_.rend() &&
+        (last_essential->moment.branch == 0 || branches_[last_essential->moment.branch].is_paper_panel);
     for (auto choice = choices_.begin() + first; choice != choices_.end(); ++choice) {
       if (choice->moment.event != (commit != nullptr ? commit->event : run.event())) continue;
       if (commit != nullptr) choice->label = choice->moment.heading = commit_label(run, *commit);
@@ -285,7 +345,11 @@ bool StripMoments::prepare() {
                                               : a.moment.event < b.moment.event;
   });
   branches_[listed_++].run.reset();
-  if (is_script) add_solution();
+  if (is_script) {
+    // The user's own branches would come between the paper's panels.
+    if (branches_.size() == 1) add_paper_panels();
+    add_solution();
+  }
   return true;
 }
 

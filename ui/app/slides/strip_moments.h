@@ -41,7 +41,8 @@ class StripMoments {
     uint64_t last_event = 0;
     size_t parent = SIZE_MAX;  ///< The branch that it leaves after `first_event`, if that is known.
     std::optional<RightSide> right = {};  ///< As in RunOptions.
-    std::unique_ptr<Run> run = nullptr;   ///< Exists only while it is needed, because a run can be large.
+    bool is_paper_panel = false;  ///< It leads to a panel of a paper's figure that the script passes by.
+    std::unique_ptr<Run> run = nullptr;  ///< Exists only while it is needed, because a run can be large.
   };
 
   /// `script` and `options` are those of the open lesson, or else of `run`. Without `looks_ahead`, there are
@@ -82,6 +83,7 @@ class StripMoments {
   void list_steps(Run& run);
   bool list_story_steps(Run& run);
   void list_notable_events(const Run& run, bool may_suggest);
+  void add_paper_panels();
   void add_solution();
 
   std::vector<Source> branches_;
