@@ -4,6 +4,7 @@
 #include <span>
 
 #include "analysis/story/phrases.h"
+#include "analysis/story/story_player.h"
 #include "analysis/story/told_story.h"
 #include "base/text.h"
 #include "engine/file/bare_letters.h"
@@ -13,11 +14,10 @@
 namespace paxoscope::ui {
 namespace {
 
-std::optional<Story> complete_story(const Run& side) {
-  std::optional<Story> story;
-  if (const SubjectCatalogue* catalogue = side.simulation().protocol().info().subjects)
-    story.emplace(side.simulation(), *catalogue).advance();
-  return story;
+/// Unlike the lab's comparison, a figure does not need the sides to have leaders.
+bool has_stories(const Run& run) {
+  return run.simulation().protocol().info().subjects != nullptr &&
+         (run.beside() == nullptr || has_stories(*run.beside()));
 }
 
 /// Returns whether the step has an action other than a script's write, which only fills the logs.
@@ -27,30 +27,38 @@ bool is_intervention(const StoryStep& step) {
          (!action->is_scripted() || action->action()->kind != ActionKind::propose);
 }
 
-/// Returns the steps from the first intervention on, which are none without one.
-std::span<const StoryStep> steps_from_intervention(const Story& story) {
-  return {std::find_if(story.steps().begin(), story.steps().end(), is_intervention), story.steps().end()};
+using StoryStops = std::span<const StoryPlayer::Stop>;
+
+bool has_intervention(const StoryPlayer::Stop& stop) {
+  return stop.steps[0] != nullptr && is_intervention(*stop.steps[0]);
 }
 
-/// Returns the step that says most about how the story ends, or null.
-const StoryStep* decisive_step(const Story& story) {
+/// Returns the stops from the first intervention on, which are none without one.
+StoryStops stops_from_intervention(const StoryPlayer& player) {
+  const StoryStops stops = player.stops();
+  return stops.subspan(
+      static_cast<size_t>(std::find_if(stops.begin(), stops.end(), has_intervention) - stops.begin()));
+}
+
+/// Returns the step that says most about how the side's story ends, or null.
+const StoryStep* decisive_step(StoryStops stops, size_t side) {
   using enum Stage;
-  const std::span<const StoryStep> steps = steps_from_intervention(story);
   for (const Stage stage : {violation, leaders_repeat, configuration_committed, leader_established, joined,
                             entry_overwritten, campaign_failed, entry_stuck, caught_up, decided})
-    for (const StoryStep& step : steps)
-      if (step.find(stage) != nullptr) return &step;
+    for (const StoryPlayer::Stop& stop : stops)
+      if (const StoryStep* step = stop.steps[side]; step != nullptr && step->find(stage) != nullptr)
+        return step;
   return nullptr;
 }
 
 class MomentWriter {
  public:
-  MomentWriter(Run& run, const Story& left, const Story& right)
-      : run_(run), stories_{&left, &right}, names_(names_of_sides(run)) {}
+  MomentWriter(Run& run, const StoryPlayer& player)
+      : run_(run), player_(player), names_(names_of_sides(run)) {}
 
   /// A request's headline says what the left side does with it, so it gets that side's name.
   void add_action(const StoryStep& step) {
-    const bool is_shared = leading_milestone(stories_[0]->catalogue(), step, {}).stage == Stage::action;
+    const bool is_shared = leading_milestone(player_.story().catalogue(), step, {}).stage == Stage::action;
     add(0, step, label(0, step), concat(is_shared ? "" : names_[0] + ": ", tell(0, step).headline));
   }
 
@@ -61,7 +69,7 @@ class MomentWriter {
   }
 
   void add_end() {
-    const std::array last{&stories_[0]->steps().back(), &stories_[1]->steps().back()};
+    const std::array<const StoryStep*, 2>& last = player_.stops().back().steps;
     const size_t later = last[1]->time_us > last[0]->time_us ? 1 : 0;
     std::string caption;
     for (const size_t side : {0U, 1U})
@@ -84,14 +92,14 @@ class MomentWriter {
     ComparedMoment moment{step.time_us};
     moment.events[side] = step.event;
     run_.seek_sides(moment);
-    return side == 0 ? run_ : *run_.beside();
+    return side_of(run_, side);
   }
   std::string label(size_t side, const StoryStep& step) {
     go_to(side, step);
-    return step_label(*stories_[side], step);
+    return step_label(player_.story(side), step);
   }
   ToldStep tell(size_t side, const StoryStep& step) {
-    return tell_step_of(go_to(side, step), *stories_[side], step);
+    return tell_step_of(go_to(side, step), player_.story(side), step);
   }
 
   /// Steps at one event share a moment.
@@ -109,7 +117,7 @@ class MomentWriter {
   }
 
   Run& run_;
-  std::array<const Story*, 2> stories_;
+  const StoryPlayer& player_;
   std::array<std::string, 2> names_;
   std::vector<ComparisonMoment> moments_;
 };
@@ -117,23 +125,27 @@ class MomentWriter {
 }  // namespace
 
 std::vector<ComparisonMoment> comparison_moments(Run& run) {
-  const std::optional<Story> left = complete_story(run), right = complete_story(*run.beside());
-  if (!left || !right) return {};
-  const std::span<const StoryStep> steps = steps_from_intervention(*left);
-  if (steps.empty()) return {};
-  MomentWriter writer(run, *left, *right);
-  writer.add_action(steps.front());
-  const StoryStep& latest = *std::find_if(steps.rbegin(), steps.rend(), is_intervention);
-  if (latest.time_us > steps.front().time_us) writer.add_action(latest);
-  if (const StoryStep* step = decisive_step(*left)) writer.add_step(0, *step);
-  if (const StoryStep* step = decisive_step(*right)) writer.add_step(1, *step);
+  if (!has_stories(run)) return {};
+  StoryPlayer player(run);
+  player.advance();
+  const StoryStops stops = stops_from_intervention(player);
+  if (stops.empty()) return {};
+  MomentWriter writer(run, player);
+  const StoryStep& first = *stops.front().steps[0];
+  const StoryStep& latest = *std::find_if(stops.rbegin(), stops.rend(), has_intervention)->steps[0];
+  writer.add_action(first);
+  if (latest.time_us > first.time_us) writer.add_action(latest);
+  for (const size_t side : {0U, 1U})
+    if (const StoryStep* step = decisive_step(stops, side)) writer.add_step(side, *step);
   writer.add_end();
   return writer.finish();
 }
 
 std::optional<uint64_t> decisive_event(const Run& run) {
-  const std::optional<Story> story = complete_story(run);
-  const StoryStep* step = story ? decisive_step(*story) : nullptr;
+  if (!has_stories(run)) return std::nullopt;
+  StoryPlayer player(run);
+  player.advance();
+  const StoryStep* step = decisive_step(stops_from_intervention(player), 0);
   return step != nullptr ? std::optional(step->event) : std::nullopt;
 }
 
