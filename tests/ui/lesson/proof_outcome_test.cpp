@@ -496,4 +496,30 @@ TEST_CASE("a question's picture has only the messages that are in flight at its 
   }
 }
 
+TEST_CASE("a proof that plays ends in time, and where it ends with reduced motion") {
+  Shown shown("quorum-loss", 0, 1280);
+  const ExamScreen& screen = shown.app.exam_screen();
+  for (const exam::Kind& kind : exam::kinds()) {
+    const std::string id = exam::plan_id({{kind.number}, 1, 1, true, exam::Level::medium, true});
+    CAPTURE(id);
+    REQUIRE(shown.app.open_exam(id));
+    shown.app.set_reduced_motion(true);
+    shown.settle();
+    shown.type('1');
+    for (const char* label : {"Check", "See it happen"}) shown.press(label);
+    const std::string at_end = shown.app.semantics().text();
+    const TimeUs end_us = screen.shown_us();
+
+    shown.app.set_reduced_motion(false);
+    shown.app.semantics().activate(shown.find("Replay")->id);
+    for (int frame = 0; frame < 2; ++frame) shown.app.frame(shown.now += 0.1);
+    CHECK(screen.shown_us() <= end_us);
+    for (int frame = 0; frame < 80 && screen.shown_us() != end_us; ++frame) shown.app.frame(shown.now += 0.1);
+    CHECK(screen.run().event() == screen.moment().event);
+    shown.app.set_reduced_motion(true);
+    shown.settle();
+    CHECK(shown.app.semantics().text() == at_end);
+  }
+}
+
 }  // namespace paxoscope::ui::proof_outcome_test

@@ -37,14 +37,14 @@ bool PracticeHost::draw() {
                              .now_s = shell_.now_s};
   const Frame frame{setting, exam_.seen(), exam_.run().timeline()};
   Context context = begin_frame(frame, animating);
-  const ExamScreen::Wish wish =
+  const ExamBarChoice choice =
       exam_.draw(context, shell_.view, shell_.bar, shell_.progress.due(shell_.today));
   end_frame(context, shell_.view);
   for (const ExamScreen::Answered& answer : exam_.take_answered())
     shell_.progress.note_answer(answer.kind, answer.right, shell_.today);
   if (const std::string news = exam_.take_news(); !news.empty()) shell_.semantics.say(news);
-  if (wish == ExamScreen::Wish::lab) send(cmd::OpenLab{});
-  if (wish == ExamScreen::Wish::end) send(cmd::LeaveScreen{});
+  if (choice == ExamBarChoice::open_lab) send(cmd::OpenLab{});
+  if (choice == ExamBarChoice::leave) send(cmd::LeaveScreen{});
   return animating;
 }
 
