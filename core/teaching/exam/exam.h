@@ -61,7 +61,6 @@ struct Question {
   std::string order;  ///< the letters of a history's operations in an order that explains them, "bac"; empty:
                       ///< there is none
   Moment at;
-  std::optional<Moment> sent;  ///< An earlier moment, whose messages the question's picture shows too.
   std::vector<Proof> proofs;
   uint32_t draws = 1;     ///< so many runs were drawn for it, the others thrown away
   bool textbook = false;  ///< As Plan::textbook. It is set before the draw.

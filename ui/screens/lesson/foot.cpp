@@ -84,7 +84,8 @@ void draw_progress(const Rect& area, const LessonLook& look, const FootLook& foo
   }
 }
 
-FootPress draw_lecture_buttons(Context& context, const Rect& row, const FootLook& foot, float css_size, Rect& between) {
+/// Draws a lecture's buttons at both ends of `row`. All but "What if…" fade. `between` receives the space that they leave.
+static FootPress draw_lecture_buttons(Context& context, const Rect& row, const FootLook& foot, float css_size, Rect& between) {
   const BigButton next{"lesson next", foot.next, nullptr, css_size, true};
   const BigButton code{"lesson code", "", icon::qrcode, css_size * 0.85f, false, true, {}, "Show a QR code for this step"};
   const BigButton exit{"lesson exit", "Exit (Esc)", nullptr, std::min(css_size, 18.0f), false, true, {}, "Exit the lecture"};

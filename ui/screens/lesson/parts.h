@@ -59,10 +59,6 @@ enum class FootPress : uint8_t { none, next, back, again, code, exit, what_if };
 FootPress draw_foot(Context& context, const Rect& area, const LessonLook& look, const FootLook& foot);
 /// Draws one bar for each step along the top of `area`.
 void draw_progress(const Rect& area, const LessonLook& look, const FootLook& foot);
-/// Draws a lecture's buttons at both ends of `row`. All but "What if…" fade. `between` receives the space
-/// that they leave.
-FootPress draw_lecture_buttons(Context& context, const Rect& row, const FootLook& foot, float css_size,
-                               Rect& between);
 
 /// What a person may do beside going on, each with a sentence.
 struct Offer {
