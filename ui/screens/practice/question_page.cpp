@@ -205,9 +205,10 @@ std::optional<size_t> QuestionPage::draw_choices(const Rect& view) {
     if (!open && question_.options[i].right) asked.right = i;
   }
   if (!open && posed_.is_right()) asked.right = asked.given;  // It may be the other of two correct answers.
-  LessonLook choices =
-      look_at(player_.seen(), phone ? LessonForm::phone : LessonForm::small, sizes_of(LessonForm::small));
-  const float wanted = px(choices.sizes.option_pitch) * 1.15f * static_cast<float>(asked.options.size());
+  const LessonSizes& sizes = sizes_of(LessonForm::small);
+  const OptionStyle choices{sizes.option_words, sizes.option, sizes.option_pitch, phone ? 16.0f : 0.0f,
+                            false};
+  const float wanted = px(sizes.option_pitch) * 1.15f * static_cast<float>(asked.options.size());
   if (is_wide_ && !has_table_ && outcome_height_ <= 0)
     side_.min.y += std::max(0.0f, (side_.height() - wanted) / 2);
   side_.max.y = std::min(side_.max.y, side_.min.y + wanted);
