@@ -45,6 +45,19 @@ TEST_CASE("editor: Undo takes back typing, steps and actions in order, and Redo 
   CHECK(author.find(kRedoChange) == nullptr);
 }
 
+TEST_CASE("editor: Redo repeats all actions of a choice that was made in the lab") {
+  Shown author("empty-lab", 0, 1440);
+  REQUIRE(author.app.run()->perform({.kind = ActionKind::crash, .a = 1}));
+  REQUIRE(author.app.run()->perform_with_previous({.kind = ActionKind::crash, .a = 2}));
+  author.refresh();
+  const std::vector<JournalEntry> journal = author.app.run()->journal();
+  author.choose("Create a lesson from this run");
+  author.press(kUndoChange);
+  CHECK(author.app.run()->journal().empty());
+  author.press(kRedoChange);
+  CHECK(author.app.run()->journal() == journal);
+}
+
 TEST_CASE("editor: Undo works while a field has the keyboard, and a new change ends Redo") {
   TwoStepAuthor author;
   author.press(kUndoChange);

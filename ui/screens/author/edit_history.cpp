@@ -89,9 +89,12 @@ const Draft& EditHistory::undo(Run& run) {
     seek_changed_card(run, future_.back().after, present_);
     return present_;
   }
-  if (!run.journal().empty()) future_.back().action = run.journal().back();
+  const std::vector<JournalEntry> journal = run.journal();
   const std::vector<std::string> disabled_rules = run.options().switches_off;
   run.undo();
+  future_.back().actions.assign(
+      std::mismatch(journal.begin(), journal.end(), run.journal().begin(), run.journal().end()).first,
+      journal.end());
   // The run has taken back a change of its rules instead, which the editor cannot repeat.
   if (run.options().switches_off != disabled_rules) future_.clear();
   return present_;
@@ -99,14 +102,14 @@ const Draft& EditHistory::undo(Run& run) {
 
 Result<Draft> EditHistory::redo(Run& run) {
   UndoneChange& change = future_.back();
-  if (change.action) {
-    seek_past_violations(run, change.action->after_event);
-    if (const Result<void> done = run.perform(change.action->action, change.action->at_us); !done)
-      return fail(done.error().text);
-  } else {
-    seek_changed_card(run, present_, change.after);
+  if (change.actions.empty()) seek_changed_card(run, present_, change.after);
+  for (const JournalEntry& entry : change.actions) {
+    seek_past_violations(run, entry.after_event);
+    const Result<void> done = entry.at_us == kWithPreviousAction ? run.perform_with_previous(entry.action)
+                                                                 : run.perform(entry.action, entry.at_us);
+    if (!done) return fail(done.error().text);
   }
-  past_.push_back({std::exchange(present_, std::move(change.after)), change.action.has_value()});
+  past_.push_back({std::exchange(present_, std::move(change.after)), !change.actions.empty()});
   future_.pop_back();
   return present_;
 }

@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <deque>
-#include <optional>
 #include <vector>
 
 #include "lesson/draft.h"
@@ -35,7 +34,7 @@ class EditHistory {
   };
   struct UndoneChange {
     Draft after;
-    std::optional<JournalEntry> action = {};
+    std::vector<JournalEntry> actions = {};  ///< Those of one choice.
   };
 
   void record(const Draft& draft, bool is_action);
