@@ -84,7 +84,7 @@ class App {
   bool resume();
   bool at_home() const { return navigator_.is_at(ScreenId::home); }
   bool at_work() const { return navigator_.is_at(ScreenId::work); }
-  /// Shows this run from where it stands, in the lab. Null empties the lab and shows the home screen. See LabScreen::show().
+  /// Shows this run from where it stands, in the lab. Null empties the lab and shows the home screen. See LabLoader::show().
   void load(std::unique_ptr<Run> run, bool keeps_previous = false) { opener_.load(std::move(run), keeps_previous); }
   /// Shows a run that may have no simulator, such as a recording, in the lab.
   void load_source(std::unique_ptr<RunSource> source) { opener_.load_source(std::move(source)); }

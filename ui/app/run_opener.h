@@ -41,7 +41,7 @@ class RunOpener {
   /// Sets whether the next scenario that is opened fills the display.
   void set_presents_next(bool presents) { next_.presents = presents; }
 
-  /// Shows `run` in the lab. Null empties the lab and shows the home screen. See LabScreen::show().
+  /// Shows `run` in the lab. Null empties the lab and shows the home screen. See LabLoader::show().
   void load(std::unique_ptr<Run> run, bool keeps_previous = false);
   Result<void> load_builtin(std::string_view id);
   /// Shows a run that may have no simulator, such as a recording.

@@ -48,7 +48,7 @@ class RunOwner {
   /// Tells the lesson, if one is open, that it is not in front.
   void suspend_lesson();
 
-  /// Gives the lab `run`, which may be null. See LabScreen::show() for `keeps_previous`.
+  /// Gives the lab `run`, which may be null. See LabLoader::show() for `keeps_previous`.
   void put_in_lab(std::unique_ptr<Run> run, bool keeps_previous);
   /// Lets the lab show the open lesson's run, which the lesson continues to own.
   void lend_lesson_to_lab();

@@ -47,8 +47,8 @@ Result<void> debug_event(const Run& run, size_t position) {
   if (position >= lines.size()) return fail(concat("No handler runs in event ", run.event(), "."));
   std::string listing = concat("Event ", run.event(), ": ", run.observe({}).event.title, "\n");
   for (const SourceLine& line : lines)
-    listing += concat(&line == &lines[position] ? "=> " : "   ", line.file, ":", line.line, ": ", line.code,
-                      "  ", line.values, "\n");
+    listing += concat(&line == &lines[position] ? "=> " : "   ", line.hook_file, ":", line.hook_line, ": ",
+                      line.code, "  ", line.values, "\n");
   std::fputs(listing.c_str(), stderr);
   bool has_debugger = false;
   source_lines(run, [&](size_t reached) {

@@ -69,7 +69,7 @@ class MomentWriter {
   }
 
   void add_end() {
-    const std::array<const StoryStep*, 2>& last = player_.stops().back().steps;
+    const std::array<const StoryStep*, 2> last = player_.stops().back().steps;
     const size_t later = last[1]->time_us > last[0]->time_us ? 1 : 0;
     std::string caption;
     for (const size_t side : {0U, 1U})

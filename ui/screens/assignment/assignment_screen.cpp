@@ -201,7 +201,8 @@ bool AssignmentScreen::wants_zoom(ImVec2 pointer) const {
 }
 
 HelpWords AssignmentScreen::help(const Frame& /*frame*/) const {
-  std::vector<KeyLine> keys = action_key_lines();
+  std::vector<KeyLine> keys;
+  if (mode_ != AssignmentMode::review) keys = action_key_lines();
   keys.insert(keys.end(), {{"↑  ↓", "choose a pending message"},
                            {"Enter  Delete", "deliver or drop it"},
                            {shortcut_name("Z"), "undo the last action"},
@@ -217,17 +218,15 @@ HelpWords AssignmentScreen::help(const Frame& /*frame*/) const {
                 {{"Space", "step (also PageDown)"}, {"I", "QR code"}, {".  B", "blank the screen"}});
   keys.push_back({"Esc", "close or deselect"});
   return {keys, "How assignments work",
-          "Nothing happens until you make a move. The Task tool lists the goal and the permitted actions. "
-          "You can "
-          "hand in at any time, and keep working afterwards."};
+          "Nothing happens until you make a move. The Task tool lists the goal and the permitted actions, "
+          "whose keys alone work. You can hand in at any time, and keep working afterwards."};
 }
 
 void AssignmentScreen::handle_keys(Context& context) {
   take_action_keys(context, shell_.letter_keys);
   if (presenting_) {
     take_lecture_keys(context, shell_.letter_keys);
-    if (key_pressed(ImGuiKey_PageDown, true)) ask(context, cmd::Step{});
-    if (key_pressed(ImGuiKey_PageUp, true)) ask(context, cmd::StepBack{});
+    take_clicker_keys(context);
   }
   handle_transport_keys(context);
   if (key_pressed(ImGuiKey_Escape)) handle_escape();

@@ -13,10 +13,7 @@ namespace {
 void handle_story_keys(Context& context, const LabModel& lab) {
   const bool has_story = lab.subjects.subject().has_value();
   // Elsewhere these two keys scroll the open tool.
-  if (has_story || lab.workspace.presenting) {
-    if (key_pressed(ImGuiKey_PageDown, true)) ask(context, cmd::Step{});
-    if (key_pressed(ImGuiKey_PageUp, true)) ask(context, cmd::StepBack{});
-  }
+  if (has_story || lab.workspace.presenting) take_clicker_keys(context);
   if (!has_story) return;
   for (Command& command : context.commands) {
     const auto* step = command_if<cmd::Step>(command);

@@ -147,6 +147,11 @@ void take_lecture_keys(Context& context, bool letter_keys) {
   });
 }
 
+void take_clicker_keys(Context& context) {
+  if (key_pressed(ImGuiKey_PageDown, true)) ask(context, cmd::Step{});
+  if (key_pressed(ImGuiKey_PageUp, true)) ask(context, cmd::StepBack{});
+}
+
 void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& menu) {
   const Frame& frame = context.frame;
   const unsigned key = character >= 'A' && character <= 'Z' ? character - 'A' + 'a' : character;

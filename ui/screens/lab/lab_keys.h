@@ -11,6 +11,8 @@ namespace paxoscope::ui {
 void take_action_keys(Context& context, bool letter_keys);
 /// Does the same for the keys that a lecture in the lab shares with a lesson's.
 void take_lecture_keys(Context& context, bool letter_keys);
+/// Lets PageDown and PageUp step.
+void take_clicker_keys(Context& context);
 
 /// Carries out the shortcut `character`, mostly by issuing a command. `speed` is the playback speed.
 void handle_lab_key(Context& context, unsigned character, float speed, RunMenu& menu);

@@ -93,8 +93,8 @@ class SideHead {
  public:
   SideHead(const ComparisonLayout& layout, const LessonSides& sides, size_t side)
       : name_(sides.names[side]), title_(name_), box_(layout[side].head), is_corner_(box_.width() <= 0) {
-    // A lesson's text says left and right even of stacked sides. Sides with one protocol are called that already.
-    if (is_stacked(layout) && sides.looks[0].seen.protocol != sides.looks[1].seen.protocol)
+    // A lesson's text says left and right even of stacked sides. Some sides are called that already.
+    if (is_stacked(layout) && name_ != kSidePlaces[side])
       title_ = concat(kSidePlaces[side], ": ", name_);
     if (shows_clients(sides)) status_ = client_status_of(sides.looks[side]);
     const bool is_large = is_corner_ ? sides.form == LessonForm::lecture : box_.height() > px(48);

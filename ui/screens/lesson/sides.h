@@ -11,8 +11,6 @@
 
 namespace paxoscope::ui {
 
-struct Asked;
-
 /// Returns whether the clusters need all the space in this form. Each side's head then stands in its cluster's
 /// corner, and there are no logs.
 inline bool is_compact(LessonForm form) {
