@@ -11,6 +11,7 @@ Action make_portable(Action action, std::string_view type, ServerId from, Server
   action.text = type;
   action.a = from;
   action.b = to;
+  action.directed = true;
   return action;
 }
 
@@ -28,6 +29,7 @@ Action resolve_portable(const World& world, Action action) {
   if (keeps_number) {
     action.text.clear();
     action.a = action.b = 0;
+    action.directed = false;
   } else {
     action.message_id = 0;
   }
