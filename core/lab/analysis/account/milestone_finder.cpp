@@ -4,8 +4,8 @@
 #include <tuple>
 #include <utility>
 
-#include "analysis/availability/trial_pace.h"
 #include "base/address.h"
+#include "engine/run/properties/trial_pace.h"
 
 namespace paxoscope {
 namespace {

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "analysis/availability/trial_pace.h"
+#include "engine/run/properties/trial_pace.h"
 #include "world/world.h"
 
 namespace paxoscope {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "analysis/availability/trial_pace.h"
 #include "analysis/facts/simulated_facts.h"
 #include "analysis/story/claim_kinds.h"
+#include "engine/run/properties/trial_pace.h"
 
 namespace paxoscope {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "analysis/availability/trial_pace.h"
 #include "analysis/story/standing_text.h"
 #include "base/text.h"
+#include "engine/run/properties/trial_pace.h"
 #include "replica/subjects.h"
 #include "world/world.h"
 

@@ -84,8 +84,10 @@ bool is_about_event(const Condition& condition) {
 
 bool is_about_one_moment(const Condition& condition) {
   const StateKind claim = condition.state.kind;
-  return condition.kind != ConditionKind::decided_more && !is_timeline_claim(claim) &&
-         claim != StateKind::can_lead && claim != StateKind::can_choose && claim != StateKind::answer;
+  return condition.kind != ConditionKind::decided_more && condition.kind != ConditionKind::campaign &&
+         condition.kind != ConditionKind::new_leader && condition.kind != ConditionKind::rest &&
+         !is_timeline_claim(claim) && claim != StateKind::can_lead && claim != StateKind::can_choose &&
+         claim != StateKind::answer;
 }
 
 ServerSet named_servers(const Condition& condition) {

@@ -14,7 +14,7 @@ constexpr uint64_t kMaxCount = 1'000'000'000;
 
 tl::unexpected<Error> unreadable(std::string_view text) {
   return fail(concat("cannot parse the condition ", quote(text),
-                      "; examples: leader A, decided A 3, decided 2 more, not quorum-connected C, promised B to A, " "message Prepare from A to B, rule B3 at A, sealed 1 at A, configuration 2 at D, future op#1 cancelled, " "operation k1#3 ends, log A 112|2, holds A,B x=1, committed x=1, in flight RequestVote A>C, A decidedIdx > 1"));
+                      "; examples: campaign, new leader, rest, leader A, decided A 3, decided 2 more, not quorum-connected C, promised B to A, " "message Prepare from A to B, rule B3 at A, sealed 1 at A, configuration 2 at D, future op#1 cancelled, " "operation k1#3 ends, log A 112|2, holds A,B x=1, committed x=1, in flight RequestVote A>C, A decidedIdx > 1"));
 }
 
 bool is_name(std::string_view word) {
@@ -88,6 +88,11 @@ Result<void> read_words(WordReader& words, Condition& condition) {
   Result<void> done;
   if (is("leader", ConditionKind::leader) || is("not quorum-connected", ConditionKind::not_quorum_connected))
     return read_server(words, condition.server);
+  if (is("rest", ConditionKind::rest)) return {};
+  if (is("campaign", ConditionKind::campaign) || is("new leader", ConditionKind::new_leader)) {
+    condition.value = words.done() ? 1 : read_number(words.take(), kMaxCount).value_or(0);
+    return condition.value != 0 ? Result<void>() : fail("expected a positive integer, such as 2 for the second one");
+  }
   if (is("decided", ConditionKind::decided)) return read_decided(words, condition);
   if (is("promised", ConditionKind::promised)) {
     if (words.peek() != "to") done = read_server(words, condition.server);
@@ -173,6 +178,9 @@ std::string format_condition(const Condition& when) {
     case ConditionKind::state: return when.state.written;
     case ConditionKind::event: return concat("event ", when.value);
     case ConditionKind::comparison: return format_variable_comparison(when.comparison);
+    case ConditionKind::campaign: return when.value == 1 ? "campaign" : concat("campaign ", when.value);
+    case ConditionKind::new_leader: return when.value == 1 ? "new leader" : concat("new leader ", when.value);
+    case ConditionKind::rest: return "rest";
     case ConditionKind::all_of:
     case ConditionKind::any_of:
     case ConditionKind::negation: return format_compound_condition(when);

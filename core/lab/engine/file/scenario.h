@@ -43,7 +43,10 @@ enum class ConditionKind : uint8_t {
   comparison,            ///< `comparison` holds
   all_of,                ///< All `operands` hold at one event.
   any_of,
-  negation,  ///< The only operand, which is about the state, does not hold.
+  negation,    ///< The only operand, which is about the state, does not hold.
+  campaign,    ///< `value` campaigns have begun since the step before. Rivals in one term or round count once.
+  new_leader,  ///< `value` leaders have taken over since the step before.
+  rest,        ///< Unless somebody acts, no server's role or log changes any more. See rest_outlook.h.
 };
 
 /// When something holds, from the moment the step before was reached. Written as text in the file: "leader
@@ -181,6 +184,16 @@ struct StepPicture {
   std::vector<std::string> offscreen = {};  ///< What the text names although the picture does not show it.
 };
 
+/// Whose actions a step of an experiment has. Such a step is skipped, and reported, if the run comes to rest
+/// before its condition holds.
+enum class StepAuthor : uint8_t {
+  none,  ///< It is an ordinary step, which waits for ever.
+  script,
+  user,
+  setup,  ///< It only sets the stage, so neither the story nor the list of actions shows it.
+};
+inline constexpr std::string_view kStepAuthorNames[] = {"", "script", "user", "setup"};
+
 /// One step: at a time, or a time after the step before, and when a condition holds; actions; a narration.
 /// Steps are reached in order; in a lesson each by an event of its own, also when nothing happens at its
 /// time.
@@ -201,6 +214,9 @@ struct ScenarioStep {
   std::string future = {};  ///< The future whose life is shown from this step on: "op#2". May be empty.
   StepPicture picture = {};
   EventName event = {};  ///< The event whose past and future this step shades, if any.
+  StepAuthor author = StepAuthor::none;
+  uint32_t after_events = 0;  ///< At most this many of the simulator's events at its time come first.
+  bool is_off = false;        ///< It keeps its place, but its actions are not performed. Requires an author.
 };
 
 // --- lessons

@@ -116,8 +116,18 @@ ScenarioStep StepReader::read_step(const TomlNode& table) {
   reader_.check_keys(table, "in [[step]]",
                      {"at",    "after",      "when",  "then",    "do",     "side",      "say",      "text",
                       "shows", "seeds",      "ask",   "answers", "judged", "tells",     "view",     "future",
-                      "draws", "introduces", "about", "entry",   "event",  "emphasize", "offscreen"});
+                      "draws", "introduces", "about", "entry",   "event",  "emphasize", "offscreen", "by",
+                      "off",   "after_events"});
   ScenarioStep step;
+  if (const auto author = reader_.string(table, "by")) {
+    const auto* name = std::find(std::begin(kStepAuthorNames) + 1, std::end(kStepAuthorNames), author->text);
+    if (name == std::end(kStepAuthorNames))
+      reader_.report(*author->node, "'by' must be \"user\", \"script\" or \"setup\"");
+    else
+      step.author = static_cast<StepAuthor>(name - std::begin(kStepAuthorNames));
+  }
+  reader_.boolean(table, "off", step.is_off);
+  reader_.integer(table, "after_events", step.after_events, 0, 1'000'000);
   reader_.duration(table, "at", step.at_us, 0, kMaxScenarioDurationUs);
   reader_.duration(table, "after", step.after_us, 0, kMaxScenarioDurationUs);
   reader_.duration(table, "then", step.then_us, 0, kMaxScenarioDurationUs);
@@ -127,7 +137,8 @@ ScenarioStep StepReader::read_step(const TomlNode& table) {
     reader_.report(*table.get("at"), "'at' is after the end of the scenario; lower it or raise 'duration'");
   if (auto text = reader_.string(table, "when")) read_condition(*text, step.when);
   const std::vector<TomlString> actions = reader_.strings(table, "do", kMaxStepActions);
-  for (const TomlString& text : actions) read_action(text, step.actions);
+  // An experiment may be played with fewer servers or another protocol. The run reports what it then cannot do.
+  for (const TomlString& text : actions) read_action(text, step.actions, step.author == StepAuthor::none);
   step.side = read_side(table).value_or(Side::both);
   read_narration(table, "say", step.title, kMaxTitleBytes);
   read_narration(table, "text", step.text, kMaxTextBytes, true);
@@ -144,7 +155,7 @@ ScenarioStep StepReader::read_step(const TomlNode& table) {
         std::pair{"tells", "ask"}, std::pair{"view", "say"}, std::pair{"future", "say"},
         std::pair{"draws", "say"}, std::pair{"introduces", "say"}, std::pair{"about", "ask"},
         std::pair{"entry", "ask"}, std::pair{"event", "view"}, std::pair{"emphasize", "say"},
-        std::pair{"offscreen", "say"}})
+        std::pair{"offscreen", "say"}, std::pair{"off", "by"}})
     if (table.contains(key) && !table.contains(other))
       reader_.report(*table.get(key), concat("'", key, "' requires '", other, "'"));
   if (table.contains("side") && step.side < Side::only_left && !table.contains("do"))
@@ -325,20 +336,22 @@ void StepReader::read_condition(const TomlString& text, Condition& target) {
   target = *condition;
 }
 
-void StepReader::read_action(const TomlString& text, std::vector<Action>& actions) {
+void StepReader::read_action(const TomlString& text, std::vector<Action>& actions, bool must_apply) {
   const auto is_action = [](std::string_view words) { return parse_action(words).has_value(); };
   const auto action = reader_.take(
       parse_action(with_server_letters(text.text, scenario_.world.names, is_action)), *text.node);
   if (!action) return;
   if (action->kind == ActionKind::add_spare) added_spares_.push_back(action->a);
-  check_server(action->a, *text.node);
-  check_server(action->b, *text.node);
-  for (ServerSet group : action->groups) check_servers(group, *text.node);
-  for (ServerSet group : action->twin_groups) check_servers(group, *text.node);
-  for (const LinkEnds& link : action->more)
-    check_servers(server_bit(link.a) | server_bit(link.b), *text.node);
-  check_server(action->lie.in_name_of, *text.node);
-  check_message_name(message_name_in(*action), *text.node);
+  if (must_apply) {
+    check_server(action->a, *text.node);
+    check_server(action->b, *text.node);
+    for (ServerSet group : action->groups) check_servers(group, *text.node);
+    for (ServerSet group : action->twin_groups) check_servers(group, *text.node);
+    for (const LinkEnds& link : action->more)
+      check_servers(server_bit(link.a) | server_bit(link.b), *text.node);
+    check_server(action->lie.in_name_of, *text.node);
+    check_message_name(message_name_in(*action), *text.node);
+  }
   if (action->kind == ActionKind::propose) check_command(action->text, *text.node);
   if (action->kind == ActionKind::propose && signs_messages())
     ++added_clients_;  // It starts one if none is idle.

@@ -30,7 +30,8 @@ class StepReader {
   /// Reads a text that may mark servers. The marks do not count towards `max_bytes`.
   void read_narration(const TomlNode& table, std::string_view key, std::string& place, size_t max_bytes, bool lines = false);
   Question read_question(const TomlNode& table);
-  void read_action(const TomlString& text, std::vector<Action>& actions);
+  /// Without `must_apply`, the action may name servers and messages that the scenario lacks.
+  void read_action(const TomlString& text, std::vector<Action>& actions, bool must_apply = true);
   std::vector<Expectation> read_expectations(const TomlNode& table, std::string_view key);
   /// "words | claim | because"
   std::optional<Answer> read_answer(const TomlString& text);

@@ -318,6 +318,7 @@ class SupportCheck {
         impossible = !protocol_.has_rule(when.text);
         break;
       case ConditionKind::leader:
+      case ConditionKind::new_leader:
         impossible = !kind_of(protocol_).elects_leaders;
         break;
       case ConditionKind::decided:

@@ -306,9 +306,12 @@ class Writer : TomlWriter {
     if (step.after_us >= 0) duration("after", step.after_us);
     if (step.when.kind != ConditionKind::none) text("when", format_condition(step.when));
     if (step.then_us >= 0) duration("then", step.then_us);
+    if (step.after_events > 0) key("after_events", std::to_string(step.after_events));
     std::vector<std::string> actions;
     for (const Action& action : step.actions) actions.push_back(format_action(action));
     list("do", actions);
+    if (step.author != StepAuthor::none) text("by", std::string(kStepAuthorNames[static_cast<size_t>(step.author)]));
+    if (step.is_off) key("off", "true");
     if (step.side != Side::both) side(step.side);
     if (!step.title.empty()) text("say", step.title);
     if (!step.text.empty()) text("text", step.text);

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "engine/file/compound_condition.h"
 #include "engine/file/server_marks.h"
+#include "engine/run/rest_outlook.h"
 #include "engine/run/run_state.h"
 #include "engine/run/variable_conditions.h"
 
@@ -93,12 +94,62 @@ void Director::look(const RunState& state) {
     seen_ = holds_in_state(current().when, state, looked_to_);
   if (waits_for(ConditionKind::comparison) || waits_for_compound())
     seen_ = holds_at_event(current().when, state, std::exchange(met_, 0));
+  look_ahead(state);
+}
+
+void Director::saw_event(EventKind kind, TimeUs now_us) {
+  if (kind == EventKind::action) rest_event_.reset();
+  if (kind == EventKind::action || kind == EventKind::script || kind == EventKind::initial) return;
+  instant_events_ = events_at(now_us) + 1;
+  instant_us_ = now_us;
+}
+
+void Director::look_ahead(const RunState& state) {
+  while (!done() && action_ == 0 && !holds(state.progress)) {
+    const bool awaits_rest = current().when.kind == ConditionKind::rest;
+    if (!awaits_rest && current().author == StepAuthor::none) return;
+    if (!rest_event_) {
+      rest_event_ = UINT64_MAX;  // The copy's director must not look ahead itself.
+      rest_event_ = find_rest_event(state, [](RunState& trial) {
+        trial.director.look(trial);
+        return !trial.director.holds(trial.progress);
+      });
+    }
+    if (state.world.event() < *rest_event_) return;
+    if (awaits_rest)
+      seen_ = true;
+    else
+      skip(state.world.now_us(), state.world.event(), state.progress,
+           "the run came to rest without reaching its place");
+  }
+}
+
+void Director::skip(TimeUs now_us, uint64_t event, const Progress& progress, const char* reason) {
+  const auto step = static_cast<uint32_t>(reached_.size());
+  for (uint32_t action = 0; action < std::max<size_t>(current().actions.size(), 1); ++action)
+    skipped_.push_back({step, action, now_us, event, actions().empty() ? "" : reason});
+  reach(now_us, event, progress);
+}
+
+std::vector<std::string> Director::errors() const {
+  std::vector<std::string> errors;
+  for (const SkippedStepAction& one : skipped_)
+    if (!one.reason.empty())
+      errors.push_back(concat("the scripted action '",
+                              named_action(format_action(scenario_->steps[one.step].actions[one.action]),
+                                           narration_names(*scenario_)),
+                              "' could not be performed: ", one.reason));
+  return errors;
 }
 
 bool Director::holds(const Progress& progress) const {
   const Condition& when = current().when;
   if (when.kind == ConditionKind::none) return true;
   if (when.kind == ConditionKind::decided_more) return progress.decided_index() >= decided_then_ + when.value;
+  if (when.kind == ConditionKind::campaign)
+    return progress.elections().campaigns >= elections_then_.campaigns + when.value;
+  if (when.kind == ConditionKind::new_leader)
+    return progress.elections().takeovers >= elections_then_.takeovers + when.value;
   return is_achieved(when, progress).value_or(seen_ || waits_for_other(current(), plays_));
 }
 
@@ -118,6 +169,8 @@ void Director::reach(TimeUs now_us, uint64_t event, const Progress& progress) {
   held_us_ = -1;
   reached_us_ = now_us;
   decided_then_ = progress.decided_index();
+  elections_then_ = progress.elections();
+  rest_event_.reset();
 }
 
 void Director::settle(TimeUs now_us, uint64_t event, const Progress& progress) {
@@ -126,13 +179,15 @@ void Director::settle(TimeUs now_us, uint64_t event, const Progress& progress) {
     const bool taken = paced() && !reached_.empty() && reached_.back() == event;
     // What is only done on the other side must not hold up what is done here.
     const bool passes = skips(current()) || (waits_for_other(current(), plays_) && current().title.empty());
-    if (!passes && (taken || !actions().empty() || now_us < earliest_us() || !holds(progress))) return;
-    reach(now_us, event, progress);
+    if (!passes && (taken || !actions().empty() || now_us < earliest_us() || !holds(progress) ||
+                    (now_us == earliest_us() && lets_event_first(now_us))))
+      return;
+    is_silent() ? skip(now_us, event, progress) : reach(now_us, event, progress);
   }
 }
 
 TimeUs Director::due_us(TimeUs now_us, const Progress& progress) const {
-  if (done() || (actions().empty() && !paced())) return -1;
+  if (done() || (actions().empty() && !paced() && !is_silent())) return -1;
   if (action_ == 0 && !holds(progress)) return -1;
   return std::max(now_us, earliest_us());
 }
@@ -157,6 +212,10 @@ std::vector<ScenarioStep> Director::remaining_steps(TimeUs now_us, uint64_t even
   } else if (next.when.kind == ConditionKind::decided_more) {
     next.when.kind = ConditionKind::decided;
     next.when.value += decided_then_;
+  } else if (next.when.kind == ConditionKind::campaign) {
+    next.when.value -= progress.elections().campaigns - elections_then_.campaigns;
+  } else if (next.when.kind == ConditionKind::new_leader) {
+    next.when.value -= progress.elections().takeovers - elections_then_.takeovers;
   }
   if (!is_one_of_two) return steps;
   std::vector<ScenarioStep> own;
@@ -174,9 +233,8 @@ std::vector<ScenarioStep> Director::remaining_steps(TimeUs now_us, uint64_t even
 void Director::action_done(TimeUs now_us, uint64_t event, const Progress& progress,
                            const std::string& error) {
   if (!error.empty())
-    errors_.push_back(concat("the scripted action '",
-                             named_action(format_action(due_action()), narration_names(*scenario_)),
-                             "' could not be performed: ", error));
+    skipped_.push_back(
+        {static_cast<uint32_t>(reached_.size()), static_cast<uint32_t>(action_), now_us, event, error});
   if (++action_ == actions().size()) reach(now_us, event, progress);
 }
 

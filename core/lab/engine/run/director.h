@@ -10,6 +10,7 @@
 
 #include "engine/file/scenario.h"
 #include "engine/run/properties/progress.h"
+#include "world/recorder.h"
 
 namespace paxoscope {
 
@@ -26,6 +27,15 @@ using MetConditions = uint64_t;
 /// those of `subject`, or if that is 0, of any one server.
 bool holds_at_event(const Condition& condition, const RunState& state, MetConditions met,
                     ServerId subject = 0);
+
+/// An action of the script that was not performed.
+struct SkippedStepAction {
+  uint32_t step = 0;
+  uint32_t action = 0;  ///< Its position in the step.
+  TimeUs time_us = 0;
+  uint64_t event = 0;  ///< The last event by then.
+  std::string reason;  ///< It is empty if the step is switched off, or has no action.
+};
 
 class Director {
  public:
@@ -45,6 +55,7 @@ class Director {
   }
   void saw_rule(std::string_view rule, ServerId server) { saw(ConditionKind::event_rule, server, 0, rule); }
   void saw_quorum_lost(ServerId server) { saw(ConditionKind::not_quorum_connected, server, 0, {}); }
+  void saw_event(EventKind kind, TimeUs now_us);
 
   /// Also looks for the events that meet `condition`, which must outlive the director. The script is not
   /// affected.
@@ -55,10 +66,22 @@ class Director {
   // --- between events
   /// Looks for what the current step says of a future, an operation, the state or the event.
   void look(const RunState& state);
+  /// Finds out whether the run is at rest, if the current step waits for that or gives up then.
+  void look_ahead(const RunState& state);
   /// Reaches the steps that need no action and whose time has come.
   void settle(TimeUs now_us, uint64_t event, const Progress& progress);
   /// When the script does something next: a time ≥ now_us, or < 0 while its condition does not hold.
   TimeUs due_us(TimeUs now_us, const Progress& progress) const;
+  /// Returns whether the simulator's next event goes first, if both are due at `time_us`.
+  bool lets_event_first(TimeUs time_us) const {
+    return action_ == 0 && events_at(time_us) < current().after_events;
+  }
+  /// Returns how many of the simulator's events have happened at `time_us`, which must not be in the past.
+  uint32_t events_at(TimeUs time_us) const { return instant_us_ == time_us ? instant_events_ : 0; }
+  /// Returns whether the current step is an experiment's that only has to be passed at its time.
+  bool is_silent() const { return current().author != StepAuthor::none && actions().empty(); }
+  /// Passes the current step without performing its actions.
+  void skip(TimeUs now_us, uint64_t event, const Progress& progress, const char* reason = "");
   /// What is due is only a moment to stand at, no action.
   bool due_is_moment() const { return actions().empty(); }
   /// The run has stood still there, in an event in which nothing happened.
@@ -75,8 +98,9 @@ class Director {
   /// all of them.
   std::vector<ScenarioStep> remaining_steps(TimeUs now_us, uint64_t event, const Progress& progress,
                                             bool is_one_of_two) const;
+  const std::vector<SkippedStepAction>& skipped() const { return skipped_; }
   /// Actions of the script that could not be done, as sentences.
-  const std::vector<std::string>& errors() const { return errors_; }
+  std::vector<std::string> errors() const;
   /// Counts the events that exist only for a lesson's step to pause at.
   uint64_t moments() const { return moments_; }
 
@@ -94,7 +118,7 @@ class Director {
   bool skips(const ScenarioStep& step) const { return step.side >= Side::only_left && !acts_in(step); }
   const std::vector<Action>& actions() const {
     static const std::vector<Action> kNone;
-    return acts_in(current()) ? current().actions : kNone;
+    return acts_in(current()) && !current().is_off ? current().actions : kNone;
   }
   void saw(ConditionKind kind, ServerId server, ServerId other, std::string_view text);
   bool holds(const Progress& progress) const;
@@ -104,7 +128,7 @@ class Director {
   const Scenario* scenario_;
   Side plays_;
   std::vector<uint64_t> reached_;
-  std::vector<std::string> errors_;
+  std::vector<SkippedStepAction> skipped_;
   uint64_t moments_ = 0;    // events at which the run only stood still
   size_t action_ = 0;       // next action of the current step
   bool seen_ = false;       // its condition was seen
@@ -112,6 +136,10 @@ class Director {
   TimeUs reached_us_ = 0;   // when the step before was reached
   TimeUs held_us_ = -1;     // since when its condition holds, where it waits on after that
   LogIndex decided_then_ = 0;
+  ElectionCounts elections_then_;
+  TimeUs instant_us_ = -1;  // the time of the simulator's last event
+  uint32_t instant_events_ = 0;
+  std::optional<uint64_t> rest_event_;  // for the current step; UINT64_MAX: its condition holds before rest
   const Condition* watched_ = nullptr;
   MetConditions met_ = 0,
                 met_watched_ = 0;  // of the current step's condition in this event, and of `watched_`

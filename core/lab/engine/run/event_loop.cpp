@@ -50,8 +50,14 @@ bool play_script_action(RunState& state, TimeUs end_us, RunRecorder& recorder) {
     const TimeUs due = state.director.due_us(state.world.now_us(), state.progress);
     const TimeUs next = state.world.next_event_us();
     if (due < 0 || due > end_us || (next >= 0 && next < due)) return false;
+    if (next == due && state.director.lets_event_first(due)) return false;
     if (!state.director.due_is_moment() && due + state.director.due_action().hold_us > end_us) return false;
     state.world.advance_to(due);
+    if (state.director.is_silent()) {
+      state.director.skip(due, state.world.event(), state.progress);
+      state.director.look_ahead(state);
+      continue;
+    }
     if (state.director.due_is_moment()) {
       stand_still(state, recorder);
       state.director.stood_still();
@@ -62,6 +68,7 @@ bool play_script_action(RunState& state, TimeUs end_us, RunRecorder& recorder) {
     state.director.action_done(due, state.world.event(), state.progress, done ? "" : done.error().text);
     // An action that a server refuses is an event too.
     if (state.world.event() != before) return true;
+    state.director.look_ahead(state);
   }
 }
 

@@ -165,6 +165,7 @@ uint8_t notice_server(RunState& state, size_t position, TimelineBuilder* timelin
     known.promised = promised;
     const Epoch epoch = shown(promised);
     if (promised) state.director.saw_promise(host.id, promised.owner);
+    state.progress.joins(epoch);
     if (timeline != nullptr) {
       timeline->stops_leading(host.id);
       timeline->promised(host.id, epoch);
@@ -228,8 +229,9 @@ void notice_action(RunState& state, const RunRecorder& recorder) {
 
 }  // namespace
 
-RunState::RunState(const Protocol<Command>& protocol, const Scenario& scenario, const SwitchSet& switches, uint64_t seed, Side plays)
-    : world(protocol, scenario.world, switches, seed, true),
+RunState::RunState(const Protocol<Command>& protocol, const Scenario& scenario, const SwitchSet& switches, uint64_t seed, Side plays,
+                   bool explains)
+    : world(protocol, scenario.world, switches, seed, explains),
       checker(world),
       chosen(world),
       director(&scenario, plays),
@@ -410,6 +412,7 @@ uint8_t after_event(RunState& state, const RunRecorder& recorder) {
   if (!world.traits().has_log && !world.reads().empty()) flags |= kFlagDecided;
   const bool acted = info.kind == EventKind::action || info.kind == EventKind::script;
   if (acted && !recorder.moment()) notice_action(state, recorder);
+  state.director.saw_event(info.kind, world.now_us());
   state.downtime.observe(world, acted, state.progress.is_disturbed());
   if (timeline != nullptr && recorder.moment()) timeline->begins(kMomentWords);
   else if (timeline != nullptr) note_beginning(world, info, *timeline);

@@ -44,8 +44,9 @@ struct KnownServer {
 };
 
 struct RunState {
-  /// `plays`: whose actions of the script are done.
-  RunState(const Protocol<Command>& protocol, const Scenario& scenario, const SwitchSet& switches, uint64_t seed, Side plays);
+  /// `plays`: whose actions of the script are done. `explains` is as in World.
+  RunState(const Protocol<Command>& protocol, const Scenario& scenario, const SwitchSet& switches, uint64_t seed, Side plays,
+           bool explains = true);
   // Copied in many places, so compiled in one.
   RunState(const RunState&);
   RunState(RunState&&) noexcept;

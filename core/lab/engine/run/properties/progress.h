@@ -5,11 +5,17 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <utility>
 
 #include "base/types.h"
 #include "view/observation.h"
 
 namespace paxoscope {
+
+struct ElectionCounts {
+  uint32_t campaigns = 0;  ///< Rivals in one term or round count once.
+  uint32_t takeovers = 0;
+};
 
 class Progress {
  public:
@@ -36,9 +42,16 @@ class Progress {
   /// `number`: of its ballot or term.
   void leads(ServerId server, uint64_t number) {
     ++recent_elections_;
+    ++elections_.takeovers;
     if (leader_ != 0 && leader_ != server) ++elected_leader_changes_;
     leader_ = server;
     if (number < 64) led_ |= uint64_t{1} << number;
+  }
+  /// A server has promised `epoch`.
+  void joins(const Epoch& epoch) {
+    const std::pair round(epoch.configuration, epoch.number);
+    if (round > highest_round_) ++elections_.campaigns;
+    highest_round_ = std::max(highest_round_, round);
   }
   /// `server` runs `configuration` (0: none), and `sealed` is the newest one that it knows to have ended.
   void runs(ServerId server, ConfigurationId configuration, ConfigurationId sealed) {
@@ -46,6 +59,7 @@ class Progress {
     by_server_[server].sealed = sealed;
   }
 
+  const ElectionCounts& elections() const { return elections_; }
   /// Highest decided index of any correct server.
   LogIndex decided_index() const { return decided_; }
   LogIndex decided_index(ServerId server) const { return server <= kMaxServers ? by_server_[server].decided : 0; }
@@ -90,6 +104,8 @@ class Progress {
   ConfigurationId newest(ServerId server, ConfigurationId ServerProgress::*which) const;
 
   std::array<ServerProgress, kMaxServers + 1> by_server_;
+  ElectionCounts elections_;
+  std::pair<ConfigurationId, uint64_t> highest_round_ = {1, 0};
   LogIndex decided_ = 0;
   Epoch decided_epoch_;
   uint32_t leader_changes_ = 0;

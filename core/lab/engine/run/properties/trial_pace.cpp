@@ -1,4 +1,4 @@
-#include "analysis/availability/trial_pace.h"
+#include "engine/run/properties/trial_pace.h"
 
 #include <algorithm>
 
