@@ -8,7 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "analysis/experiment/action_track.h"
 #include "engine/link/link.h"
+#include "engine/run/places/experiment_script.h"
 #include "tests/files.h"
 #include "tests/required.h"
 #include "tests/ui/shown.h"
@@ -44,6 +46,15 @@ void check_contents(const std::string& contents, const std::string& path) {
   }
 }
 
+/// An edit that changes nothing must replay the run's events.
+void check_editable(Run& run) {
+  const PlacedActions actions = place_actions(run.simulation());
+  const auto edited = required(run_like(run, required(with_script(run.scenario(), actions)), false));
+  run.seek(actions.empty() ? 100 : actions.back().after_event + 100);
+  edited->seek(run.event());
+  CHECK(edited->state_hash() == run.state_hash());
+}
+
 std::string contents_of_item(const WorkItem& item) {
   const std::string summary = contents_of(item.summary);
   if (item.summary.kind == WorkKind::assignment)
@@ -53,7 +64,9 @@ std::string contents_of_item(const WorkItem& item) {
     const Scenario lesson = required(load_scenario(required(saved_lesson_text(opened)), "lesson"));
     CHECK((lesson.lesson && (lesson.lesson->task || lesson.lesson->tells_story)));
   }
-  return summary + contents_of(*opened.run, opened.draft ? &*opened.draft : nullptr);
+  const std::string contents = summary + contents_of(*opened.run, opened.draft ? &*opened.draft : nullptr);
+  if (!opened.draft) check_editable(*opened.run);
+  return contents;
 }
 
 /// Imports the fixture `stem`.paxoscope, checks it against `stem`-contents.txt, and returns its items.
@@ -140,6 +153,7 @@ TEST_CASE("links of release 0.5.0 or later that name a view open in it, at the s
     shown.settle();
     contents += compat::row("view", shown.app.lab_view().value_or(Subject::count)) +
                 compat::contents_of_side(*shown.app.run());
+    check_editable(*shown.app.run());
   }
   check_contents(contents, release + "view-links-contents.txt");
 }

@@ -66,7 +66,9 @@ bool SimulatedReplay::awaits_input() const {
 void SimulatedReplay::event_begins(const EventInfo& info) {
   if (info.kind != EventKind::action && info.kind != EventKind::script) return;
   step_.action = info.action;
-  step_.is_scripted = info.kind == EventKind::script;
+  step_.is_scripted =
+      info.kind == EventKind::script &&
+      simulation_.scenario().steps[state_.director.reached().size()].author != StepAuthor::user;
   if (info.action.kind != ActionKind::delay) return;
   for (const World::Flight* flight : state_.world.flights()) due_us_[flight->info.id] = flight->info.due_us();
 }

@@ -243,7 +243,8 @@ std::span<const ReadyMadeComparison> ready_made_comparisons() {
 bool is_ready_made_comparison(const Run& run) {
   const std::span<const ReadyMadeComparison> all = ready_made_comparisons();
   const Scenario& scenario = run.scenario();
-  return run.beside() != nullptr && run.journal().empty() && !scenario.steps.empty() && scenario.right &&
+  return run.beside() != nullptr && run.journal().empty() && !scenario.steps.empty() &&
+         scenario.steps[0].author == StepAuthor::none && scenario.right &&
          run.options().protocol == scenario.protocols.front() &&
          run.beside()->options().protocol == scenario.right->protocol &&
          std::any_of(all.begin(), all.end(),

@@ -5,13 +5,11 @@
 #include <span>
 #include <string>
 
+#include "engine/run/places/experiment_script.h"
 #include "engine/run/run.h"
 #include "replica/subjects.h"
 
 namespace paxoscope {
-
-/// The start's writes are complete by this time. They are no part of a demonstration's story.
-inline constexpr TimeUs kDemonstrationStartUs = 900'000;
 
 /// An ordinary scenario, which the user can interfere with. It exists for every size of cluster.
 struct Demonstration {

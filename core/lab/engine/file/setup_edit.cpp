@@ -25,7 +25,34 @@ void place_in_three_regions(WorldConfig& world) {
   world.election_timeout_us = std::max<TimeUs>(world.election_timeout_us, 500'000);
 }
 
-/// Removes the servers outside `servers` from `action`. Returns false if nothing is left of it.
+/// Returns the timing and the faults of `step`, as far as they apply to `world`.
+ScenarioStep faults_of(const ScenarioStep& step, const WorldConfig& world) {
+  ScenarioStep kept;
+  kept.at_us = step.at_us;
+  kept.after_us = step.after_us;
+  kept.side = step.side;
+  kept.author = step.author;
+  kept.after_events = step.after_events;
+  kept.is_off = step.is_off;
+  const ServerSet servers = set_of(world.servers);
+  ServerSet named = 0;
+  for (const Condition* simple : simple_conditions(step.when))
+    named |= named_servers(*simple) | simple->state.twins;
+  if ((named & ~servers) == 0) {
+    kept.when = step.when;
+    kept.then_us = step.then_us;
+  } else if (kept.at_us < 0 && kept.after_us < 0) {
+    kept.after_us = world.election_timeout_us;
+  }
+  for (Action action : step.actions)
+    if (restrict_action(action, servers)) kept.actions.push_back(std::move(action));
+  if (!kept.actions.empty() && kept.actions == step.actions) kept.title = step.title;
+  if (kept.actions.empty() && kept.side < Side::only_left) kept.side = Side::both;
+  return kept;
+}
+
+}  // namespace
+
 bool restrict_action(Action& action, ServerSet servers) {
   const auto gone = [&](ServerId id) { return id != 0 && id < kClientAddressBase && !contains(servers, id); };
   if (gone(action.lie.in_name_of)) return false;
@@ -49,31 +76,6 @@ bool restrict_action(Action& action, ServerSet servers) {
   }
   return action.groups.size() >= (action.kind == ActionKind::partition ? 2U : 1U);
 }
-
-/// Returns the timing and the faults of `step`, as far as they apply to `world`.
-ScenarioStep faults_of(const ScenarioStep& step, const WorldConfig& world) {
-  ScenarioStep kept;
-  kept.at_us = step.at_us;
-  kept.after_us = step.after_us;
-  kept.side = step.side;
-  const ServerSet servers = set_of(world.servers);
-  ServerSet named = 0;
-  for (const Condition* simple : simple_conditions(step.when))
-    named |= named_servers(*simple) | simple->state.twins;
-  if ((named & ~servers) == 0) {
-    kept.when = step.when;
-    kept.then_us = step.then_us;
-  } else if (kept.at_us < 0 && kept.after_us < 0) {
-    kept.after_us = world.election_timeout_us;
-  }
-  for (Action action : step.actions)
-    if (restrict_action(action, servers)) kept.actions.push_back(std::move(action));
-  if (!kept.actions.empty() && kept.actions == step.actions) kept.title = step.title;
-  if (kept.actions.empty() && kept.side < Side::only_left) kept.side = Side::both;
-  return kept;
-}
-
-}  // namespace
 
 NetworkPreset network_preset(const WorldConfig& world) {
   if (!world.regions.empty()) return NetworkPreset::three_regions;
@@ -138,7 +140,8 @@ Result<std::string> rewrite_setup(const Scenario& scenario, const WorldConfig& w
   edited.protocols.insert(edited.protocols.begin(), protocol);
   edited.world = world;
   match_disks(edited.world);
-  for (const ScenarioStep& step : scenario.steps) edited.steps.push_back(faults_of(step, world));
+  for (const ScenarioStep& step : scenario.steps)
+    if (step.author != StepAuthor::user) edited.steps.push_back(faults_of(step, world));
   // A title such as "US East is partitioned" is true only of the original regions.
   const std::vector<Region>& before = scenario.world.regions;
   const auto same_servers = [](const Region& a, const Region& b) { return a.servers == b.servers; };

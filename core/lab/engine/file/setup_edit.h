@@ -28,12 +28,15 @@ uint32_t size_for_protocol(const WorldConfig& world, std::string_view protocol);
 void move_to_region(WorldConfig& world, ServerId id, size_t position);
 /// Removes the last clients, or adds copies of the last one.
 void set_client_count(WorldConfig& world, uint32_t count);
+/// Removes the servers outside `servers` from `action`. Returns false if nothing is left of it.
+bool restrict_action(Action& action, ServerSet servers);
 /// Returns whether `edited` has typed logs or terms, and not the same ones as `before`.
 bool has_new_logs(const WorldConfig& before, const WorldConfig& edited);
 
 /// Returns the TOML of `scenario` with `world` as its setup and `protocol` as its first protocol. The script
-/// keeps its faults, except those that name a removed server. It loses the narration, questions and
-/// expectations, which describe the original run. Fails with the loader's message if the result is invalid.
+/// keeps its faults, except those that name a removed server. It loses the user's steps, and the narration,
+/// questions and expectations, which describe the original run. Fails with the loader's message if the result
+/// is invalid.
 Result<std::string> rewrite_setup(const Scenario& scenario, const WorldConfig& world,
                                   const std::string& protocol);
 /// Reads what rewrite_setup() returned. The scenario keeps `id`, and links to its runs store `source`.

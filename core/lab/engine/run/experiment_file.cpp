@@ -64,29 +64,61 @@ bool only_left_lacks_rule(const Run& left, const Run& right) {
 
 ScenarioStep without_narration(const ScenarioStep& step) {
   ScenarioStep plain;
-  plain.at_us = step.at_us;
-  plain.after_us = step.after_us;
-  plain.when = step.when;
-  plain.then_us = step.then_us;
+  copy_place(step, plain);
+  plain.author = step.author;
+  plain.is_off = step.is_off;
   plain.actions = step.actions;
   plain.side = step.side;
   return plain;
 }
 
+/// Returns whether nothing would be lost if the run's script consisted only of its actions at their places.
+bool has_only_actions(const Run& run) {
+  const Scenario& scenario = run.scenario();
+  const size_t reached = run.simulation().last_state().director.reached().size();
+  for (size_t i = 0; i < scenario.steps.size(); ++i)
+    if (const ScenarioStep& step = scenario.steps[i];
+        step.author == StepAuthor::none && (i >= reached || !step.title.empty()))
+      return false;
+  return run.beside() == nullptr;
+}
+
+Result<Scenario> placed_scenario(const Run& run) {
+  Scenario scenario = run.scenario();
+  use_protocols_of(run, nullptr, scenario);
+  if (has_builtin_title(scenario)) scenario.summary.clear();
+  scenario.title = experiment_title(run);
+  scenario.topic = kOwnTopic;
+  return with_script(std::move(scenario), place_actions(run.simulation(), {.keeps_script_times = true}));
+}
+
 }  // namespace
+
+std::vector<Action> user_actions(const Run& run) {
+  std::vector<Action> actions;
+  for (const ScenarioStep& step : run.scenario().steps)
+    if (step.author == StepAuthor::user && !step.is_off)
+      actions.insert(actions.end(), step.actions.begin(), step.actions.end());
+  for (const JournalEntry& entry : run.journal()) actions.push_back(entry.action);
+  return actions;
+}
 
 std::string experiment_title(const Run& run) {
   constexpr size_t kMinListBytes = 28, kMaxListBytes = 60;
   const Scenario& scenario = run.scenario();
-  if (run.journal().empty() || !has_builtin_title(scenario)) return scenario.title;
+  const std::vector<Action> actions = user_actions(run);
+  if (actions.empty() || !has_builtin_title(scenario)) return scenario.title;
   // Faults tell experiments apart better than the writes that most of them begin with.
   std::vector<Action> faults, writes;
-  for (const JournalEntry& entry : run.journal()) {
-    if (entry.action.kind == ActionKind::add_spare) continue;  // The reconfiguration names the new server.
-    (entry.action.kind == ActionKind::propose ? writes : faults).push_back(entry.action);
+  for (const Action& action : actions) {
+    if (action.kind == ActionKind::add_spare) continue;  // The reconfiguration names the new server.
+    (action.kind == ActionKind::propose ? writes : faults).push_back(action);
   }
-  if (faults.empty() && writes.empty()) faults.push_back(run.journal().front().action);
-  const std::string origin = scenario.steps.empty() ? "" : concat(" (", scenario.title, ")");
+  if (faults.empty() && writes.empty()) faults.push_back(actions.front());
+  const bool has_script =
+      std::any_of(scenario.steps.begin(), scenario.steps.end(),
+                  [](const ScenarioStep& step) { return step.author != StepAuthor::user; });
+  const std::string origin = has_script ? concat(" (", scenario.title, ")") : "";
   const size_t max_bytes = std::max(kMinListBytes, kMaxListBytes - std::min(kMaxListBytes, origin.size()));
   return as_title(list_actions(faults.empty() ? writes : faults, run.names(), max_bytes), run.names()) +
          origin;
@@ -112,6 +144,9 @@ Result<Scenario> experiment_scenario(const Run& run, const Run* right, bool narr
 
 Result<std::string> experiment_file(const Run& run) {
   const RunOptions& options = run.options();
+  const bool is_new_experiment = !run.journal().empty() || experiment_title(run) != run.scenario().title;
+  if (is_new_experiment && has_only_actions(run))
+    if (const Result<Scenario> placed = placed_scenario(run)) return placed->edited_source;
   if (run.journal().empty() && right_inputs(run).protocol.empty() &&
       (run.beside() == nullptr || !only_left_lacks_rule(run, *run.beside()))) {
     // The script has not been changed, so its later steps are kept too.
