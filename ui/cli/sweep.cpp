@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
+#include <utility>
 
 #include "analysis/sweep/sweep_text.h"
 #include "base/json_writer.h"
@@ -26,11 +27,11 @@ Result<SweepPlan> open_sweep(const std::string& source, const std::string& proto
 
 Json sweep_row_json(const SweepPlan& plan, const SweepRow& row) {
   const ProtocolInfo& protocol = row.protocol->info();
-  const SeedResult& worst = row.worst();
+  const SeedResult& worst = row.example();
   Json json{{"protocol", protocol.id},
             {"name", protocol.name},
-            {"seeds", row.runs.size()},
-            {"worst_outcome", run_outcome_id(worst.outcome)},
+            {"seeds", row.seeds()},
+            {"worst_outcome", row.is_ranked() ? run_outcome_id(worst.outcome) : kIncompleteOutcomeId},
             {"worst_seed", worst.seed}};
   for (size_t i = 0; i < kRunOutcomeCount; ++i) {
     const auto outcome = static_cast<RunOutcome>(i);
@@ -39,11 +40,17 @@ Json sweep_row_json(const SweepPlan& plan, const SweepRow& row) {
   const auto downtime = [](const SeedResult& run) {
     return run.outcome < RunOutcome::stuck ? Json(run.downtime_us) : Json();
   };
-  json["downtime_us"] = {{"min", downtime(row.runs.front())},
-                         {"median", downtime(row.median())},
-                         {"max", downtime(row.runs.back())}};
-  const MetricSpread changes = row.leader_changes();
-  json["leader_changes"] = {{"min", changes.min}, {"median", changes.median}, {"max", changes.max}};
+  json["incomplete_seeds"] = row.incomplete.size();
+  if (!row.incomplete.empty()) json["not_performed"] = row.incomplete.front().first_refusal;
+  if (row.is_ranked()) {
+    json["downtime_us"] = {{"min", downtime(row.runs.front())},
+                           {"median", downtime(row.median())},
+                           {"max", downtime(row.runs.back())}};
+    const MetricSpread changes = row.leader_changes();
+    json["leader_changes"] = {{"min", changes.min}, {"median", changes.median}, {"max", changes.max}};
+  } else {
+    json["downtime_us"] = json["leader_changes"] = {{"min", Json()}, {"median", Json()}, {"max", Json()}};
+  }
   Link link;
   link.source = plan.scenario.edited_source;
   link.protocol = protocol.id;
@@ -58,11 +65,15 @@ void print_sweep_rows(std::span<const SweepRow> rows) {
   say();
   std::printf(kColumns, "protocol", "worst outcome", "its share", "median downtime", "worst downtime",
               "leader changes");
-  for (const SweepRow& row : rows)
-    std::printf(kColumns, full_protocol_name(row.protocol->info()).c_str(),
-                run_outcome_name(row.worst().outcome), worst_share_text(row).c_str(),
-                downtime_text(row.median()).c_str(), downtime_text(row.runs.back()).c_str(),
-                leader_changes_text(row).c_str());
+  for (const SweepRow& row : rows) {
+    std::string name = full_protocol_name(row.protocol->info());
+    if (row.is_ranked())
+      std::printf(kColumns, std::exchange(name, {}).c_str(), run_outcome_name(row.worst().outcome),
+                  worst_share_text(row).c_str(), downtime_text(row.median()).c_str(),
+                  downtime_text(row.runs.back()).c_str(), leader_changes_text(row).c_str());
+    name.resize(std::max<size_t>(name.size(), 31), ' ');
+    if (!row.incomplete.empty()) print_safe_line(stdout, concat(name, " ", incomplete_text(row)));
+  }
 }
 
 }  // namespace
@@ -73,7 +84,7 @@ SweepRow play_sweep_row(const Protocol<Command>& protocol, const Scenario& scena
     return play_seed(protocol, scenario, arguments.first_seed + i);
   });
   SweepRow row{&protocol};
-  while (row.runs.size() < seeds) row.add(runs.next());
+  while (row.seeds() < seeds) row.add(runs.next());
   return row;
 }
 
@@ -100,7 +111,8 @@ int sweep_scenario(const TableArguments& arguments) {
     print_sweep_rows(rows);
   else
     for (const SweepRow& row : rows) say(json_line(sweep_row_json(*plan, row)));
-  return rows.back().worst().outcome == RunOutcome::unsafe ? kNotHeld : kHeld;
+  const auto is_unsafe = [](const SweepRow& row) { return row.count(RunOutcome::unsafe) > 0; };
+  return std::any_of(rows.begin(), rows.end(), is_unsafe) ? kNotHeld : kHeld;
 }
 
 }  // namespace paxoscope::command

@@ -5,6 +5,7 @@
 
 #include "analysis/availability/progress_check.h"
 #include "analysis/metrics/experiment.h"
+#include "analysis/sweep/sweep.h"
 #include "analysis/sweep/sweep_text.h"
 #include "base/text.h"
 #include "engine/link/link.h"
@@ -153,6 +154,34 @@ TEST_CASE("sweep: a run that never recovers ranks after one that does, whatever 
   CHECK(ranks_before(slow, stuck));
   stuck.add(slow.runs[0]);
   CHECK(sweep_csv({&stuck, 1}).ends_with("\nomnipaxos,stuck,2,1,0,1,0,3000,3000,still down,0,0\n"));
+}
+
+TEST_CASE("sweep: a run that has not performed an action is not ranked, and its row says which") {
+  SweepPlan plan = plan_of(*lab_with({"reconfigure A,B,C", "crash A"}, 2'000'000));
+  plan.seeds = 1;
+  Sweep sweep(plan);
+  while (sweep.advance(UINT64_MAX)) continue;
+  const std::vector<SweepRow> rows = sweep.rows();
+  CHECK(rows.front().protocol->info().traits.reconfigures);
+  CHECK_FALSE(rows.back().is_ranked());
+  CHECK(incomplete_text(rows.back()).starts_with("Not ranked. “"));
+  CHECK(sweep_csv(std::span(rows).last(1)).ends_with(",incomplete,1,0,0,0,0,,,,,\n"));
+}
+
+TEST_CASE("sweep: a later fault waits for each protocol's own campaign") {
+  const auto lab = lab_with({"crash A"}, 2'000'000);
+  const uint32_t campaigns = lab->simulation().state().progress.elections().campaigns;
+  while (lab->simulation().state().progress.elections().campaigns == campaigns)
+    REQUIRE(lab->seek(lab->event() + 1));
+  REQUIRE(lab->perform(test::action("crash B")));
+  const SweepPlan plan = plan_of(*lab);
+  std::set<TimeUs> times;
+  for (const char* protocol : {"omnipaxos", "raft", "vr"}) {
+    const SeedResult result = play_seed(*find_protocol(protocol), plan.scenario, 1);
+    CHECK(result.refused_actions == 0);
+    times.insert(watched(plan, protocol, result)->timeline().downs.at(1).from_us);
+  }
+  CHECK(times.size() == 3);
 }
 
 TEST_CASE("sweep: a link restores the plan, and a damaged one is refused") {

@@ -155,7 +155,7 @@ void SweepScreen::draw_row(Context& context, Form& form, const Rect& area, const
     unticked_.push_back(&protocol);
   const Rect watch{{area.max.x - px(kSweepWatchColumn - 8), middle - half}, {area.max.x, middle + half}};
   if (button(context, watch_label, watch, ButtonStyle::outline, watch_label, "Watch", icon::play))
-    ask(context, cmd::WatchSweepRun{protocol.id, row.worst().seed, row.worst().last_event});
+    ask(context, cmd::WatchSweepRun{protocol.id, row.example().seed, row.example().last_event});
   form.follow_focus(tick_label, area);
   form.follow_focus(watch_label, area);
 }

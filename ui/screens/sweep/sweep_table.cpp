@@ -7,6 +7,7 @@
 #include "analysis/sweep/sweep_text.h"
 #include "base/quantity.h"
 #include "base/text.h"
+#include "trace/text_pool.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/common/verdict_chip.h"
 
@@ -96,11 +97,16 @@ void draw_sweep_heading(const Rect& area, TimeUs axis_us) {
 }
 
 void draw_sweep_row(Context& context, const Rect& area, const SweepRow& row, TimeUs axis_us) {
-  const std::string name = full_protocol_name(row.protocol->info()), changes = leader_changes_text(row);
-  context.semantics.add(concat("sweep row ", row.protocol->info().id), SemanticRole::text, name,
-                        concat(run_outcome_name(row.worst().outcome), ", ", worst_share_text(row),
-                               ". Median downtime: ", downtime_text(row.median()), ". Worst: ",
-                               downtime_text(row.runs.back()), ". Leader changes: ", changes, "."),
+  const std::string name = full_protocol_name(row.protocol->info()), missed = incomplete_text(row);
+  const std::string changes = row.is_ranked() ? leader_changes_text(row) : "";
+  std::string spoken =
+      !row.is_ranked()
+          ? ""
+          : concat(run_outcome_name(row.worst().outcome), ", ", worst_share_text(row),
+                   ". Median downtime: ", downtime_text(row.median()),
+                   ". Worst: ", downtime_text(row.runs.back()), ". Leader changes: ", changes, ".");
+  if (!missed.empty()) append_item(spoken, " ", missed);
+  context.semantics.add(concat("sweep row ", row.protocol->info().id), SemanticRole::text, name, spoken,
                         area);
   const bool stacks = area.width() < px(kMinSweepTableWidth);
   const SweepColumns columns(area);
@@ -109,6 +115,13 @@ void draw_sweep_row(Context& context, const Rect& area, const SweepRow& row, Tim
   const std::string bold = concat("**", name, "**");
   paragraph(&canvas(), {area.min.x, middle - paragraph(nullptr, {}, name_width, 14, 17, 0, bold) / 2},
             name_width, 14, 17, ink.text, bold);
+  if (!row.is_ranked()) {
+    const ImVec2 at =
+        stacks ? ImVec2{area.min.x, area.min.y + px(46)} : ImVec2{columns.outcome, middle - px(17)};
+    paragraph(&canvas(), at, area.max.x - at.x, 13, 17, ink.text2, traces::without_markup(missed));
+    return;
+  }
+  if (!missed.empty() && hovered(area)) tooltip(missed);
   if (stacks) {
     draw_sweep_outcome({area.min.x, area.min.y + px(59)}, row);
     text({area.min.x + px(22), area.min.y + px(85)}, Font::regular, 12, ink.text2,

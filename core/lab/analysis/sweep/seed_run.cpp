@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "analysis/availability/run_ending.h"
+#include "engine/run/places/place_text.h"
 #include "engine/run/properties/scores.h"
 #include "engine/run/simulation.h"
 
@@ -11,24 +12,26 @@ namespace paxoscope {
 
 SeedRun::SeedRun(const Protocol<Command>& protocol, const Scenario& scenario, uint64_t seed)
     : scenario_(scenario),
-      world_(protocol, scenario.world, *disabled_rules(protocol.info(), scenario, {}), seed),
-      checker_(world_),
+      state_(protocol, scenario, *disabled_rules(protocol.info(), scenario, {}), seed, Side::left, false),
       result_{.seed = seed} {
-  observe(false);
+  for (size_t i = 0; i < scenario.steps.size(); ++i)
+    if (scenario.steps[i].when.kind != ConditionKind::none || scenario.steps[i].after_events > 0)
+      placed_steps_ = i + 1;
+  play_initial_event(state_, scenario, nullptr);
 }
 
 bool SeedRun::advance(uint64_t max_events) {
   for (; !check_ && max_events > 0; --max_events) {
     if (play_next()) continue;
     measure();
-    if (checker_.violated()) {
+    if (state_.checker.violated()) {
       result_.outcome = RunOutcome::unsafe;
       return false;
     }
-    check_.emplace(world_, ProgressCheck::Goal::outcome);
+    check_.emplace(state_.world, ProgressCheck::Goal::outcome);
   }
   if (!check_ || !check_->advance(max_events)) return true;
-  const RunEnding ending = run_ending(*check_, downtime_, world_.now_us(), end_us());
+  const RunEnding ending = run_ending(*check_, state_.downtime, state_.world.now_us(), end_us());
   result_.outcome = ending.outcome;
   result_.downtime_us = ending.downtime_us;
   result_.is_inconclusive =
@@ -37,59 +40,54 @@ bool SeedRun::advance(uint64_t max_events) {
 }
 
 bool SeedRun::play_next() {
-  if (checker_.violated() || world_.event() >= kMaxRunEvents) return false;
-  const TimeUs next_us = world_.next_event_us();
-  if (step_ < scenario_.steps.size()) {
-    const ScenarioStep& step = scenario_.steps[step_];
-    const TimeUs due_us = std::max(step.at_us, previous_step_us_ + std::max<TimeUs>(step.after_us, 0));
-    if (next_us < 0 || due_us <= next_us) {
-      world_.advance_to(due_us);
-      perform_next_action();
-      return true;
-    }
-  }
+  World& world = state_.world;
+  if (state_.checker.violated() || world.event() >= kMaxRunEvents) return false;
+  const TimeUs next_us = world.next_event_us(),
+               due_us = state_.director.due_us(world.now_us(), state_.progress);
+  if (state_.director.reached().size() < placed_steps_ || (due_us >= 0 && (next_us < 0 || due_us <= next_us)))
+    return play_event(state_, scenario_, scenario_.duration_us, {}, [](RunRecorder&) { return false; })
+        .has_value();
   if (next_us < 0 || next_us > scenario_.duration_us) return false;
-  world_.step();
-  observe(false);
+  play_quickly();
   return true;
 }
 
-void SeedRun::perform_next_action() {
-  const ScenarioStep& step = scenario_.steps[step_];
-  PAXO_ASSERT(step.when.kind == ConditionKind::none && action_ < step.actions.size());
-  if (const Action& action = step.actions[action_]; world_.perform(action, EventKind::script)) {
-    if (is_disturbance(action)) progress_.disturb(world_.now_us());
-    observe(true);
-  } else {
-    ++result_.refused_actions;
-  }
-  if (++action_ < step.actions.size()) return;
-  action_ = 0;
-  ++step_;
-  previous_step_us_ = world_.now_us();
-}
-
-void SeedRun::observe(bool is_action) {
-  checker_.after_event(world_);
-  downtime_.observe(world_, is_action, progress_.is_disturbed());
-  for (const World::Host& host : world_.hosts()) {
-    if (host.id != world_.touched() && world_.event() != 0) continue;
+void SeedRun::play_quickly() {
+  World& world = state_.world;
+  world.step();
+  state_.chosen.look(world);
+  state_.checker.after_event(world, state_.chosen);
+  state_.downtime.observe(world, false, state_.progress.is_disturbed());
+  for (size_t i = 0; i < state_.known.size(); ++i) {
+    const World::Host& host = world.hosts()[i];
+    if (host.id != world.touched()) continue;
     const Epoch leads = host.server ? host.facts.leads : Epoch{};
-    if (std::exchange(leads_[host.id], leads) != leads && leads && !is_placeholder_leader(world_, host.id))
-      progress_.leads(host.id, leads.number);
+    if (std::exchange(state_.known[i].leads, leads) != leads && leads &&
+        !is_placeholder_leader(world, host.id))
+      state_.progress.leads(host.id, leads.number);
   }
 }
 
 TimeUs SeedRun::end_us() const {
-  return result_.truncated || checker_.violated() ? world_.now_us() : scenario_.duration_us;
+  return result_.truncated || state_.checker.violated() ? state_.world.now_us() : scenario_.duration_us;
 }
 
 void SeedRun::measure() {
-  result_.truncated = world_.event() >= kMaxRunEvents || world_.history().full();
-  result_.downtime_us = downtime_.downtime_us(end_us());
-  result_.leader_changes = progress_.elected_leader_changes();
-  result_.last_event = world_.event();
-  for (const World::Client& client : world_.clients()) {
+  result_.truncated = state_.world.event() >= kMaxRunEvents || state_.world.history().full();
+  result_.downtime_us = state_.downtime.downtime_us(end_us());
+  result_.leader_changes = state_.progress.elected_leader_changes();
+  result_.last_event = state_.world.event();
+  const auto refuse = [&](const Action& action, const std::string& reason) {
+    if (result_.refused_actions++ == 0)
+      result_.first_refusal = failure_sentence(action, reason, scenario_.world.names);
+  };
+  for (const SkippedStepAction& one : state_.director.skipped())
+    if (!one.reason.empty()) refuse(scenario_.steps[one.step].actions[one.action], one.reason);
+  // A violation ends the run, and is its outcome whatever would have followed.
+  for (size_t i = state_.director.reached().size(); i < scenario_.steps.size() && !state_.checker.violated();
+       ++i)
+    refuse(scenario_.steps[i].actions.front(), kUnreachedPlace);
+  for (const World::Client& client : state_.world.clients()) {
     result_.requests += client.number;
     result_.completed_requests += client.completed;
   }

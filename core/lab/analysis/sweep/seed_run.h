@@ -1,15 +1,13 @@
-// Plays one seed of a timed script for its outcome alone, which is several times faster than a Run.
+// Plays one seed of a script for its outcome alone, which is several times faster than a Run.
 #pragma once
 
 #include <cstdint>
 #include <optional>
+#include <string>
 
 #include "analysis/availability/progress_check.h"
 #include "analysis/availability/run_outcome.h"
-#include "check/checker.h"
-#include "engine/file/scenario.h"
-#include "engine/run/properties/downtime.h"
-#include "engine/run/properties/progress.h"
+#include "engine/run/run_state.h"
 
 namespace paxoscope {
 
@@ -21,9 +19,11 @@ struct SeedResult {
   uint64_t last_event = 0;  ///< At this event, the lab shows the outcome.
   uint32_t requests = 0;
   uint32_t completed_requests = 0;
-  uint32_t refused_actions = 0;  ///< For example a reconfiguration, if the protocol has fixed members.
-  bool truncated = false;        ///< The run reached its limit of events or of client history.
-  bool is_inconclusive = false;  ///< The outcome rests on a trial run that reached its limit of events.
+  uint32_t refused_actions =
+      0;  ///< Those that it could not place, or perform: a protocol may have fixed members.
+  std::string first_refusal = {};  ///< A sentence about the first of them.
+  bool truncated = false;          ///< The run reached its limit of events or of client history.
+  bool is_inconclusive = false;    ///< The outcome rests on a trial run that reached its limit of events.
 
   bool operator==(const SeedResult&) const = default;
 };
@@ -31,7 +31,7 @@ struct SeedResult {
 /// Plays the same events as a Run, up to the scenario's end or the first violation.
 class SeedRun {
  public:
-  /// `scenario` must outlive this object, and none of its steps may have a condition.
+  /// `scenario` must outlive this object, and no condition in it may be about a rule or a message.
   SeedRun(const Protocol<Command>& protocol, const Scenario& scenario, uint64_t seed);
 
   /// Plays up to `max_events` more events. Returns false when the result is complete.
@@ -41,20 +41,14 @@ class SeedRun {
  private:
   /// Returns false at the end of the run.
   bool play_next();
-  void perform_next_action();
-  void observe(bool is_action);
+  /// Plays the simulator's next event, and follows only what the result needs.
+  void play_quickly();
   [[nodiscard]] TimeUs end_us() const;
   void measure();
 
   const Scenario& scenario_;
-  World world_;
-  Checker checker_;
-  Progress progress_;
-  DowntimeMeter downtime_;
-  std::array<Epoch, kMaxServers + 1> leads_;  ///< By server: the epoch in which it was last seen to lead.
-  size_t step_ = 0;
-  size_t action_ = 0;
-  TimeUs previous_step_us_ = 0;
+  RunState state_;
+  size_t placed_steps_ = 0;  ///< No later step has a condition, so the script needs to watch no more events.
   std::optional<ProgressCheck> check_;
   SeedResult result_;
 };

@@ -23,7 +23,7 @@ class Sweep {
   void set_seeds(uint32_t seeds);
 
   [[nodiscard]] const SweepPlan& plan() const { return plan_; }
-  [[nodiscard]] uint32_t finished_seeds() const { return static_cast<uint32_t>(rows_.front().runs.size()); }
+  [[nodiscard]] uint32_t finished_seeds() const { return static_cast<uint32_t>(rows_.front().seeds()); }
   [[nodiscard]] bool is_running() const { return finished_seeds() < plan_.seeds; }
   /// Returns the rows, which are ranked once the sweep has stopped. There are none before the first seed
   /// ends.

@@ -9,6 +9,7 @@
 #include "engine/file/writer.h"
 #include "engine/link/url_text.h"
 #include "engine/run/byzantine_sentences.h"
+#include "engine/run/places/experiment_script.h"
 #include "kinds/kinds.h"
 #include "protocols.h"
 #include "world/placement.h"
@@ -39,7 +40,7 @@ bool fits_any_run(const Action& action) {
 
 /// What a sweep takes over from a run.
 struct RunDigest {
-  std::vector<ScheduledAction> actions;
+  PlacedActions actions;
   uint32_t omitted_actions = 0;
   ServerId leader = 0;        ///< Before the first fault.
   bool has_workload = false;  ///< After the last action, some client can measure downtime.
@@ -57,32 +58,25 @@ bool can_measure_downtime(const World::Client& client, const World& world) {
 }
 
 RunDigest digest_of(const Simulation& simulation) {
-  RunDigest digest;
+  RunDigest digest{place_actions(simulation, {.keeps_script_times = true})};
   RunState state = simulation.state_at(0);
-  const uint64_t last_user_event =
-      simulation.journal().empty() ? 0 : simulation.journal().back().after_event + 1;
   bool moves_leader = false;  // The sweep repeats an action that may have changed the leader.
-  while (state.world.event() < last_user_event ||
-         state.director.reached().size() < simulation.scenario().steps.size()) {
+  for (const PlacedAction& placed : digest.actions) {
+    if (placed.time_us < 0) break;
+    while (state.world.event() < placed.after_event && simulation.replay(state)) continue;
     if (!moves_leader && (digest.leader == 0 ? !state.progress.faulted() : !state.progress.is_disturbed()))
       digest.leader = state.progress.leader();
-    EventParts parts;
-    if (!simulation.replay(state, &parts)) break;
-    EventInfo& event = parts.info;
-    if (parts.moment || (event.kind != EventKind::action && event.kind != EventKind::script)) continue;
-    event.action.hold_us = 0;
     moves_leader |=
-        event.action.kind == ActionKind::reconfigure || event.action.kind == ActionKind::set_priority;
-    if (fits_any_run(event.action))
-      digest.actions.push_back({event.time_us, std::move(event.action)});
-    else
-      ++digest.omitted_actions;
+        placed.action().kind == ActionKind::reconfigure || placed.action().kind == ActionKind::set_priority;
+    if (&placed == &digest.actions.back()) simulation.replay(state);
   }
   for (const World::Client& client : state.world.clients())
     digest.has_workload |= can_measure_downtime(client, state.world);
-  const std::vector<ScenarioStep>& script = simulation.scenario().steps;
-  for (size_t step = state.director.reached().size(); step < script.size(); ++step)
-    digest.omitted_actions += static_cast<uint32_t>(script[step].actions.size());
+  remove_actions(digest.actions,
+                 [](const PlacedAction& one) { return one.step.is_off && one.failure.empty(); });
+  digest.omitted_actions = static_cast<uint32_t>(remove_actions(digest.actions, [](const PlacedAction& one) {
+    return one.step.is_off || !fits_any_run(one.action());
+  }));
   return digest;
 }
 
@@ -100,23 +94,32 @@ void use_standard_clients(WorldConfig& world) {
 }
 
 /// Sets the steps and the duration.
-void schedule_actions(const RunDigest& digest, Scenario& scenario) {
+void schedule_actions(RunDigest& digest, Scenario& scenario) {
   const TimeUs timeout_us = scenario.world.election_timeout_us;
-  TimeUs at_us = kTimeoutsBeforeFaults * timeout_us, recovery_us = kTimeoutsAfterFaults * timeout_us;
-  // The actions move by whole timeouts, because recovery depends on where in a heartbeat round a fault falls.
-  TimeUs shift_us =
-      digest.actions.empty() ? 0 : at_us - digest.actions.front().time_us / timeout_us * timeout_us;
+  TimeUs last_us = kTimeoutsBeforeFaults * timeout_us, recovery_us = kTimeoutsAfterFaults * timeout_us;
+  TimeUs shift_us = 0;
+  if (!digest.actions.empty()) {
+    // The first action hits a settled leader, whatever it has waited for.
+    PlacedAction& first = digest.actions.front();
+    copy_place({}, first.step);
+    first.step.at_us = std::max<TimeUs>(first.time_us, 0);
+    // It moves by whole timeouts, because recovery depends on where in a heartbeat round a fault falls.
+    shift_us = last_us - first.step.at_us / timeout_us * timeout_us;
+  }
   // The user's own clients keep the time that they had before the first action.
   if (digest.has_workload) shift_us = std::max<TimeUs>(shift_us, 0);
-  std::vector<ScenarioStep>& steps = scenario.steps;
-  for (const auto& [time_us, action] : digest.actions) {
-    at_us = time_us + shift_us;
-    if (steps.empty() || steps.back().at_us != at_us || steps.back().actions.size() == kMaxStepActions)
-      steps.emplace_back().at_us = at_us;
-    steps.back().actions.push_back(action);
+  for (PlacedAction& placed : digest.actions) {
+    ScenarioStep& step = placed.step;
+    if (step.at_us >= 0) step.at_us += shift_us;
+    last_us = std::max(last_us, std::max(placed.time_us + shift_us, step.at_us));
+    step.author = StepAuthor::script;
+    step.after_events = 0;  // With jitter, events do not share their times.
+    Action& action = step.actions.front();
+    action.hold_us = 0;
     if (action.kind == ActionKind::flap) recovery_us = std::max(recovery_us, kMinFlapPhases * action.amount);
   }
-  scenario.duration_us = at_us + recovery_us;
+  scenario.steps = script_of(digest.actions);
+  scenario.duration_us = last_us + recovery_us;
 }
 
 /// Sets the protocols, and the disabled rules that any of them has.
@@ -149,7 +152,8 @@ bool is_sweep_scenario(const Scenario& scenario) {
         !kind_of(info).elects_leaders || !check_initial_state(scenario.world, info))
       return false;
   for (const ScenarioStep& step : scenario.steps) {
-    if (step.at_us < 0 || step.at_us > scenario.duration_us || step.when.kind != ConditionKind::none ||
+    const bool is_timed = step.at_us >= 0 && step.when.kind == ConditionKind::none;
+    if ((!is_timed && step.author == StepAuthor::none) || step.at_us > scenario.duration_us ||
         step.actions.empty())
       return false;
     for (const Action& action : step.actions)
@@ -193,8 +197,8 @@ Result<SweepPlan> plan_sweep(const Simulation& simulation, std::string_view want
     world.jitter_permille = kAddedJitterPermille;
   if (!digest.has_workload) {
     use_standard_clients(world);
-    std::erase_if(digest.actions, [](const ScheduledAction& one) {
-      return one.action.kind == ActionKind::add_client || one.action.kind == ActionKind::remove_client;
+    remove_actions(digest.actions, [](const PlacedAction& one) {
+      return one.action().kind == ActionKind::add_client || one.action().kind == ActionKind::remove_client;
     });
   }
   schedule_actions(digest, scenario);

@@ -13,8 +13,8 @@ inline constexpr uint32_t kDefaultSweepSeeds = 20, kMaxSweepSeeds = 1'000;
 inline constexpr std::string_view kSweepLinkStart = "#experiment/";
 
 struct SweepPlan {
-  /// Its steps have times and no conditions, and its `protocols` are those to compare. `edited_source` holds
-  /// its text.
+  /// Its steps have times or places that every protocol has, and its `protocols` are those to compare.
+  /// `edited_source` holds its text.
   Scenario scenario;
   uint32_t seeds = kDefaultSweepSeeds;
   uint32_t omitted_actions = 0;  ///< Those that fit only one run, or that the script never reached.

@@ -7,6 +7,8 @@
 namespace paxoscope {
 
 void SweepRow::add(const SeedResult& result) {
+  // A violation counts, whichever actions have led to it.
+  if (result.refused_actions > 0 && result.outcome != RunOutcome::unsafe) return incomplete.push_back(result);
   const auto rank = [](const SeedResult& run) {
     return std::pair(std::max(run.outcome, RunOutcome::unstable), run.downtime_us);
   };
@@ -33,6 +35,7 @@ MetricSpread SweepRow::leader_changes() const {
 }
 
 bool ranks_before(const SweepRow& one, const SweepRow& other) {
+  if (!one.is_ranked() || !other.is_ranked()) return one.is_ranked();
   const auto rank = [](const SweepRow& row) {
     const RunOutcome worst = row.worst().outcome;
     return std::tuple(worst, row.count(worst),

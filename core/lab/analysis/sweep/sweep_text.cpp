@@ -5,6 +5,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "base/words.h"
+#include "engine/run/places/place_text.h"
 #include "protocols.h"
 #include "view/describe_text.h"
 #include "world/action_text.h"
@@ -36,7 +37,7 @@ std::string describe_sweep_faults(const Scenario& scenario) {
     std::string list;
     for (const Action& action : step.actions)
       if (++actions <= kMaxListedActions) append_item(list, ", ", describe_action(action, world.names));
-    if (!list.empty()) append_item(text, " ", "At ", sweep_time(step.at_us), ": ", list, ".");
+    if (!list.empty()) append_item(text, " ", capital(place_text(step, nullptr)), ": ", list, ".");
   }
   if (actions > kMaxListedActions)
     text += concat(" Then ", quantity(actions - kMaxListedActions, "more action"), ".");
@@ -119,7 +120,7 @@ std::string full_protocol_name(const ProtocolInfo& protocol) {
 
 std::string sweep_headline(std::span<const SweepRow> rows) {
   const auto recovering = std::count_if(rows.begin(), rows.end(), [](const SweepRow& row) {
-    return row.worst().outcome == RunOutcome::recovers;
+    return row.incomplete.empty() && row.worst().outcome == RunOutcome::recovers;
   });
   return concat(recovering, " of ", quantity(rows.size(), "protocol"),
                 recovering == 1 || rows.size() == 1 ? " recovers" : " recover", " on every seed");
@@ -130,31 +131,38 @@ std::string sweep_remarks(std::span<const SweepRow> rows) {
   bool is_truncated = false;
   std::string refusing, inconclusive;
   for (const SweepRow& row : rows) {
-    runs += row.runs.size();
+    runs += row.seeds();
     unsafe += row.count(RunOutcome::unsafe);
-    bool refuses = false, is_inconclusive = false;
+    bool is_inconclusive = false;
     for (const SeedResult& run : row.runs) {
-      refuses |= run.refused_actions > 0;
       is_truncated |= run.truncated;
       is_inconclusive |= run.is_inconclusive;
     }
-    if (refuses) append_item(refusing, "; ", full_protocol_name(row.protocol->info()));
+    if (!row.incomplete.empty()) append_item(refusing, "; ", full_protocol_name(row.protocol->info()));
     if (is_inconclusive) append_item(inconclusive, "; ", full_protocol_name(row.protocol->info()));
   }
   return concat(
       runs - unsafe, " of ", quantity(runs, "run"), " kept every invariant.",
       is_truncated ? " Some were cut off at a size limit." : "",
       inconclusive.empty() ? "" : concat(" Some outcomes are inconclusive with: ", inconclusive, "."),
-      refusing.empty() ? "" : concat(" Not every action could be performed with: ", refusing, "."));
+      refusing.empty() ? "" : concat(" Runs that missed an action are not ranked, with: ", refusing, "."));
 }
 
 std::string worst_share_text(const SweepRow& row) {
   const RunOutcome worst = row.worst().outcome;
   const std::string share = concat(row.count(worst), " of ", quantity(row.runs.size(), "seed"));
+  if (!row.incomplete.empty()) return concat(share, "; ", row.incomplete.size(), " not ranked");
   const size_t unstable = worst > RunOutcome::unstable ? row.count(RunOutcome::unstable) : 0;
   const size_t recovering = worst > RunOutcome::recovers ? row.count(RunOutcome::recovers) : 0;
   if (unstable > 0) return concat(share, "; ", unstable, " unstable");
   return concat(share, recovering > 0 ? "; " + quantity(recovering, "recovers", "recover") : "");
+}
+
+std::string incomplete_text(const SweepRow& row) {
+  if (row.incomplete.empty()) return {};
+  return concat(
+      row.is_ranked() ? concat(quantity(row.incomplete.size(), "seed"), " not ranked. ") : "Not ranked. ",
+      row.incomplete.front().first_refusal);
 }
 
 std::string downtime_text(const SeedResult& run) {
@@ -172,6 +180,11 @@ std::string sweep_csv(std::span<const SweepRow> rows) {
       "protocol,worst_outcome,worst_seed,recovers,unstable,stuck,unsafe,min_downtime_ms,median_downtime_ms,"
       "max_downtime_ms,min_leader_changes,max_leader_changes\n";
   for (const SweepRow& row : rows) {
+    if (!row.is_ranked()) {
+      csv += concat(row.protocol->info().id, ",", kIncompleteOutcomeId, ",", row.example().seed,
+                    ",0,0,0,0,,,,,\n");
+      continue;
+    }
     csv += concat(row.protocol->info().id, ",", run_outcome_id(row.worst().outcome), ",", row.worst().seed);
     for (size_t outcome = 0; outcome < kRunOutcomeCount; ++outcome)
       csv += concat(",", row.count(static_cast<RunOutcome>(outcome)));

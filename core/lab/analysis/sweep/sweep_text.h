@@ -10,6 +10,9 @@
 
 namespace paxoscope {
 
+/// In JSON and CSV, it stands for the worst outcome of a row without a rank.
+inline constexpr char kIncompleteOutcomeId[] = "incomplete";
+
 struct SweepSetting {
   const char* name;
   std::string text;
@@ -25,6 +28,8 @@ std::string sweep_headline(std::span<const SweepRow> rows);
 std::string sweep_remarks(std::span<const SweepRow> rows);
 /// Returns the share of the worst outcome: "4 of 20 seeds; 16 recover".
 std::string worst_share_text(const SweepRow& row);
+/// Says which runs are not ranked, and what did not happen in them. It is empty if all are ranked.
+std::string incomplete_text(const SweepRow& row);
 /// Returns "240 ms" or "still down".
 std::string downtime_text(const SeedResult& run);
 /// Returns "1" or "1–8".
