@@ -173,6 +173,35 @@ bool measure_history_view() {
          within_limit("history", "a frame with all 200,000 operations of a recorded history", 5, [&](int i) { app.frame(i / 60.0); });
 }
 
+/// Times an edit of the experiment, from the press to the frame that shows its outcome. Every fault is repaired at rest.
+bool measure_edit(uint32_t servers, int faults, bool has_client) {
+  Screen screen;
+  App app;
+  app.set_size(1440, 900, 1);
+  app.set_reduced_motion(true);
+  app.navigate_to(Section::lab);
+  app.lab_screen().apply(cmd::SetServers{servers});
+  Run& run = *app.run();
+  run.seek_time(900'000);
+  if (has_client && !run.perform(*parse_action("client add B"))) return false;
+  for (int i = 0; i < 2 * faults; ++i) {
+    if (!run.perform(*parse_action(i % 2 == 0 ? concat("isolate ", server_label(i / 2 % servers + 1)) : "heal all"))) return false;
+    run.run_until(run.now_us() + 2'000'000);
+  }
+  app.run_changed();
+  if (!press_and_wait(app, "Experiment", "Election timeout")) return false;
+  const uint32_t later = [&] {
+    app.lab_screen().model().subjects.experiment().select(has_client ? 3 : 2);
+    app.frame(0);
+    return item_named(app, "Move it 1 ms later");
+  }();
+  const std::string what = concat("an edit of ", 2 * faults, " actions among ", servers, " servers", has_client ? " with a client" : "");
+  return later != 0 && within_limit("edit", what.c_str(), 10'000, [&](int) {
+    app.semantics().activate(later);
+    for (int frame = 0; frame < 2; ++frame) app.frame(0);  // The first takes the press, and the second shows the result.
+  });
+}
+
 }  // namespace
 }  // namespace paxoscope::ui
 
@@ -190,5 +219,6 @@ int main(int argc, char** argv) {
   if ((only.empty() || only == "thousand") && !measure_thousand(five)) return 1;
   if ((only.empty() || only == "plots") && !measure_plots()) return 1;
   if ((only.empty() || only == "history") && !measure_history_view()) return 1;
+  if ((only.empty() || only == "edit") && !(measure_edit(5, 2, false) && measure_edit(9, 6, true))) return 1;
   return 0;
 }

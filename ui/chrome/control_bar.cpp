@@ -183,6 +183,16 @@ Control undo_control(Context& context, const char* label, bool enabled, bool wit
       {.word = with_word ? "Undo" : "", .icon = icon::undo, .label = label, .enabled = enabled}, cmd::Undo{});
 }
 
+Control experiment_control(Context& context, bool is_shown, bool with_word) {
+  return command_control(context, "experiment",
+                         {.word = with_word ? "Experiment" : "",
+                          .icon = with_word ? nullptr : icon::flask,
+                          .label = "Experiment",
+                          .selected = is_shown,
+                          .toggles = true},
+                         cmd::ShowExperiment{!is_shown});
+}
+
 float row_width(const Controls& controls, float gap) {
   float width = 0;
   for (const Control& control : controls) width += control.width() + gap;
@@ -290,18 +300,22 @@ bool draw_subject_controls(Context& context, const Rect& area, RunMenu& menu, bo
   const float left = draw_control_row(context, steps, {area.min.x + margin, top}, gap);
   if (context.frame.read_only) return false;
   const Controls actions = subject_action_controls(context);
-  const Controls undo = {undo_control(context, undo_label(menu),
-                                      has_action_to_undo(context.frame) || menu.undo_restores, is_wide)};
-  draw_control_row(context, actions,
-                   {is_wide ? std::max(left + px(16), std::round(area.width() * 0.34f)) : left, top}, gap);
-  draw_control_row(context, undo, {area.max.x - margin - row_width(undo, 0), top}, gap);
+  const Controls edits = {experiment_control(context, next.shows_experiment, area.width() >= px(1000)),
+                          undo_control(context, undo_label(menu),
+                                       has_action_to_undo(context.frame) || menu.undo_restores, is_wide)};
+  const float right = area.max.x - margin - row_width(edits, gap) + gap;
+  const float usual = std::round(std::min(area.width() * 0.34f, right - px(530)));
+  draw_control_row(context, actions, {is_wide ? std::max(left + px(8), usual) : left, top}, gap);
+  draw_control_row(context, edits, {right, top}, gap);
   return false;
 }
 
-void draw_subject_act_sheet(Context& context, const Rect& area) {
+void draw_subject_act_sheet(Context& context, const Rect& area, const RunMenu& menu) {
   canvas().AddRectFilled(area.min, area.max, ink.bg1);
   Controls controls = subject_action_controls(context);
-  controls.push_back(undo_control(context, "Undo the last action", has_action_to_undo(context.frame), true));
+  controls.push_back(experiment_control(context, false, true));
+  controls.push_back(
+      undo_control(context, undo_label(menu), has_action_to_undo(context.frame) || menu.undo_restores, true));
   draw_control_grid(context, controls, area, 3);
 }
 

@@ -123,8 +123,10 @@ void draw_story_strip(Context& context, const Rect& row, const StoryStrip& strip
                   fitting_size(face, 15, 12, item.label, room), is_latest ? ink.text : ink.body, item.label,
                   room);
     if (hot_area(context, concat("story step ", i), spot, "Step: " + item.label,
-                 concat(item.caption, item.caption.empty() ? "" : ", ", is_latest ? "latest" : "passed")))
+                 concat(item.caption, item.caption.empty() ? "" : ", ", is_latest ? "latest" : "passed"))) {
       ask(context, cmd::ShowStoryStep{item.event});
+      if (item.is_editable) ask(context, cmd::ShowExperiment{true, item.event});
+    }
   }
   if (ahead.empty()) return;
   const float x = row.min.x + margin + pitch * static_cast<float>(phone() ? places : strip.passed.size());

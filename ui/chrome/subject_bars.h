@@ -25,6 +25,7 @@ struct StoryStrip {
     std::string label;
     uint64_t event = 0;
     bool is_action = false;
+    bool is_editable = false;  ///< It is the user's own action.
   };
 
   std::vector<Item> passed;
@@ -36,7 +37,8 @@ struct StoryStrip {
 void draw_subject_tabs(Context& context, const Rect& row, const SubjectTabs& view);
 /// Draws that menu while it is open. Call it after everything that the menu covers.
 void draw_subject_menu(Context& context, const Rect& whole, const SubjectTabs& view);
-/// A click on a step returns to it. A phone labels only the latest one.
+/// A click on a step returns to it, and on the user's own also opens the experiment. A phone labels only the
+/// latest one.
 void draw_story_strip(Context& context, const Rect& row, const StoryStrip& strip);
 
 }  // namespace paxoscope::ui

@@ -183,6 +183,11 @@ struct ShowStoryStep {
 struct FollowStory {
   bool follows = true;
 };
+/// Opens or closes the list of the experiment's actions.
+struct ShowExperiment {
+  bool is_shown = true;
+  std::optional<uint64_t> event = {};  ///< The action that this event has performed is selected.
+};
 struct TogglePresenter {};
 /// Marks the current moment, so that others can be compared with it.
 struct MarkMoment {};
@@ -227,6 +232,19 @@ struct SetProtocol {
 };
 struct SetServers {
   uint32_t count = 0;
+};
+/// Changes the selected action of the experiment, or a setting, and plays the result.
+struct EditExperiment {
+  enum class Kind : uint8_t {
+    move_to_stop,  ///< `value` is a position in its ActionTrack.
+    move_by,       ///< `value` is in microseconds.
+    toggle_off,
+    remove,
+    scale_timeout,  ///< `value` is in percent, as for the latency.
+    scale_latency,
+  };
+  Kind kind = Kind::remove;
+  int64_t value = 0;
 };
 
 // --- Handled by LabDebugger.
@@ -291,7 +309,7 @@ using ViewCommand =
     std::variant<cmd::SelectServer, cmd::OpenMenu, cmd::ToggleChosen, cmd::ShowStage, cmd::ShowPanel,
                  cmd::OpenMessageFilter, cmd::TogglePresenter, cmd::MarkMoment, cmd::Unmark, cmd::SetPauses,
                  cmd::ShowKnownBug, cmd::ReturnToTest, cmd::ShowSubject, cmd::StepStory, cmd::ShowStoryStep,
-                 cmd::FollowStory, cmd::AskClass>;
+                 cmd::FollowStory, cmd::AskClass, cmd::ShowExperiment>;
 using SimulationCommand =
     std::variant<cmd::Answer, cmd::MarkBranch, cmd::CompareWith, cmd::RestoreRun, cmd::StartOver,
                  cmd::ApplySetup, cmd::ExtendRun, cmd::SetProtocol, cmd::SetServers, cmd::Demonstrate>;
@@ -301,7 +319,7 @@ using DebugCommand = std::variant<cmd::ToggleRule, cmd::ToggleBreakpoint, cmd::T
 
 /// Any of the structs in `cmd` converts to this.
 using Command = std::variant<AppCommand, PlayerCommand, ViewCommand, SimulationCommand, DebugCommand,
-                             cmd::Share, cmd::ToggleAttached>;
+                             cmd::Share, cmd::ToggleAttached, cmd::EditExperiment>;
 
 /// Returns the `Wanted` inside `command`, or null if it is another command.
 template <class Wanted, class... Groups>

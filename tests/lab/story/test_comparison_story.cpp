@@ -309,9 +309,8 @@ TEST_CASE("comparison story: a new comparison gives both sides the script's faul
   const TimeUs crash_us = original->timeline().downs.at(0).from_us;
   std::map<std::string, std::string> commands;
   size_t shared = 0;
-  for (const size_t side : {0U, 1U}) {
-    CHECK(side_of(*run, side).timeline().downs.at(0).from_us == crash_us + 1);
-  }
+  CHECK(run->timeline().downs.at(0).from_us == crash_us);
+  CHECK(run->beside()->timeline().downs.size() == 1);
   run->seek_time(300'000);
   for (const size_t side : {0U, 1U}) {
     for (const OperationView& operation : side_of(*run, side).observe({}).operations) {

@@ -1,4 +1,5 @@
 // Opening and replacing runs: nothing covers the new run, and the user's actions are never lost.
+#include "engine/run/experiment_file.h"
 #include "tests/required.h"
 #include "tests/ui/shown.h"
 
@@ -36,7 +37,7 @@ TEST_CASE("another protocol starts without the user's actions, unless they ask f
   CHECK(shown.app.run()->journal().size() == 1);
 }
 
-TEST_CASE("another protocol replays the user's actions at the same times, and Undo restores the run") {
+TEST_CASE("another protocol replays the user's actions at their places, and Undo restores the run") {
   Shown shown("empty-lab", 0, 1440);
   act(shown, 500'000, "propose A x=1");
   act(shown, 1'000'000, "crash C");
@@ -46,11 +47,11 @@ TEST_CASE("another protocol replays the user's actions at the same times, and Un
   choose_protocol(shown, "OmniPaxos");
   const Run& replayed = *shown.app.run();
   CHECK(replayed.options().protocol == "omnipaxos");
-  CHECK(replayed.journal().size() == 2);
+  CHECK(user_actions(replayed).size() == 2);
   REQUIRE(replayed.timeline().downs.size() == 1);
   CHECK(replayed.timeline().downs[0].from_us == crash_us);
   CHECK(summarize(replayed).servers[0].decided == 1);
-  CHECK(shown.value("Notice") == "Replayed your 2 actions. Undo restores the previous run.");
+  CHECK(shown.value("Notice") == "Your 2 actions have kept their places. Undo restores the previous run.");
 
   act(shown, 2'000'000, "restart C");
   shown.press("Undo the last action");
@@ -75,9 +76,9 @@ TEST_CASE("actions and disabled rules that another protocol lacks are named") {
   choose_protocol(shown, "OmniPaxos");
   const std::string notice = shown.value("Notice");
   CAPTURE(notice);
-  for (const char* part : {"R1.once", "Replayed 1 of your 2 actions", "AppendEntries"})
+  for (const char* part : {"R1.once", "was not performed", "AppendEntries"})
     CHECK(notice.find(part) != std::string::npos);
-  CHECK(shown.app.run()->journal().size() == 1);
+  CHECK(shown.app.run()->skipped_actions(false).size() == 1);
 }
 
 TEST_CASE("actions that lie after the present moment of a link are replayed too") {
@@ -110,7 +111,7 @@ TEST_CASE("every way of replacing an improvised run can be undone, branches incl
     shown.press("Branches");
     shown.press("Cluster size\u2026");
     shown.press("5 servers");
-    CHECK(shown.app.run()->journal().size() == 1);
+    CHECK(user_actions(*shown.app.run()).size() == 1);
   }
   SUBCASE("starting over") {
     shown.press("Branches");
@@ -140,7 +141,7 @@ TEST_CASE("restoring the previous run keeps what the user did in its successor")
     shown.press("Restore the previous run");
     CHECK(shown.app.run()->options().protocol == protocol);
   }
-  CHECK(shown.app.run()->journal().size() == 2);
+  CHECK(user_actions(*shown.app.run()).size() == 2);
 }
 
 TEST_CASE("the course map, menus and help close when a run, a lesson or an exam is opened") {

@@ -5,6 +5,7 @@
 #include "base/assert.h"
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "ui/screens/lab/experiment/experiment_commands.h"
 #include "ui/screens/lab/lab_export.h"
 #include "ui/views/common/server_following.h"
 #include "view/lookup.h"
@@ -70,6 +71,7 @@ void apply_to_view(LabModel& lab, LabLoader& loader, LabTransport& transport, co
             lab.subjects.toggle_vote();
           },
           [&](const cmd::OpenMessageFilter& open) { lab.run_menu.open(RunMenu::Page::shown, open.at); },
+          [&](const cmd::ShowExperiment& show) { lab.subjects.show_experiment(show); },
           [&](const cmd::TogglePresenter&) { toggle_lab_lecture(lab); },
           [&](const cmd::Unmark&) { lab.unmark(); },
           [&](const cmd::SetPauses&) {
@@ -91,6 +93,9 @@ void apply_to_view(LabModel& lab, LabLoader& loader, LabTransport& transport, co
 
 void apply_lab_command(LabModel& lab, LabLoader& loader, LabTransport& transport, const Command& command) {
   if (lab.intercept(command)) return;
+  if (const auto* perform = command_if<cmd::Perform>(command);
+      perform != nullptr && edit_with_action(lab, loader, *perform))
+    return;
   // A comparison's first client must send the same commands on both sides too.
   if (const auto* perform = command_if<cmd::Perform>(command);
       perform != nullptr && perform->action.kind == ActionKind::add_client && lab.compares() &&
@@ -110,6 +115,7 @@ void apply_lab_command(LabModel& lab, LabLoader& loader, LabTransport& transport
                      lab.announcer.skip(lab.player.source()->event());
                  },
                  [&](const cmd::Share& one) { share_from_lab(lab, one); },
+                 [&](const cmd::EditExperiment& one) { edit_experiment(lab, loader, one); },
                  [](const cmd::ToggleAttached&) {},  // Only a live session has anything to detach from.
                  [](const AppCommand&) { PAXO_ASSERT(false); },
              },

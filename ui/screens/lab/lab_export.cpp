@@ -95,7 +95,7 @@ void share_from_lab(LabModel& lab, const cmd::Share& command) {
                                 lab.borrows() ? lab.runs.borrowed()->scenario() : frame.scenario);
   if (!text) return lab.shell.notice.show_error(text.error().text);
   const Run* run = lab.player.simulator();
-  const bool is_own = run != nullptr && (!run->journal().empty() || run->scenario().topic == kOwnTopic);
+  const bool is_own = run != nullptr && (!user_actions(*run).empty() || run->scenario().topic == kOwnTopic);
   lab.shell.share({command.kind, *text, is_own ? experiment_title(*run) : ""});
 }
 

@@ -32,6 +32,8 @@ void close_topmost(Context& context, LabModel& lab, AppScreen& screen) {
     return;
   if (lab.selection.picker.cancel()) return;
   if (lab.subjects.vote().is_shown()) return lab.subjects.vote().cancel();
+  if (ExperimentEditor& experiment = lab.subjects.experiment(); experiment.is_open())
+    return experiment.is_replacing() ? experiment.set_replacing(false) : experiment.close();
   if (lab.workspace.restore_one_level()) return;
   if (lab.workspace.presenting) {
     ask(context, cmd::TogglePresenter{});

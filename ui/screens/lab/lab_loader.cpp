@@ -88,6 +88,11 @@ void LabLoader::restart_in_place() {
   if (watched) lab_.debugger.apply(cmd::Watch{format_stop(*watched)});
 }
 
+void LabLoader::show_edited(std::unique_ptr<Run> run, bool is_undoable) {
+  is_undoable ? lab_.runs.replace_with_edited(std::move(run)) : lab_.runs.set(std::move(run));
+  restart_in_place();
+}
+
 void LabLoader::show_renamed(std::unique_ptr<Run> run) {
   lab_.runs.set(std::move(run));
   restart_in_place();

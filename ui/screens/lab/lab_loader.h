@@ -24,6 +24,8 @@ class LabLoader {
   void show_copy(std::unique_ptr<Run> run);
   /// Shows the run of an edited scenario file, with the same tool and selection, and says `notice`.
   void show_reloaded(std::unique_ptr<Run> run, const std::string& notice);
+  /// Shows an edited version of the current run. `is_undoable` is false for the rest of one edit.
+  void show_edited(std::unique_ptr<Run> run, bool is_undoable);
   /// Shows the current run under another title. Undo does not return to the old one.
   void show_renamed(std::unique_ptr<Run> run);
   /// Shows the run that LabRuns has, and resets everything that belongs to the previous one.

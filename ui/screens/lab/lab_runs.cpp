@@ -3,12 +3,16 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/experiment/action_track.h"
 #include "analysis/story/demonstrations.h"
 #include "base/text.h"
 #include "engine/file/ignored_settings.h"
 #include "engine/file/setup_edit.h"
 #include "engine/file/warnings.h"
+#include "engine/file/writer.h"
 #include "engine/run/comparable_scenario.h"
+#include "engine/run/experiment_file.h"
+#include "engine/run/places/place_text.h"
 #include "protocols.h"
 #include "scenarios/builtin.h"
 #include "ui/kit/view.h"
@@ -32,21 +36,64 @@ std::string drop_foreign_rules(RunOptions& options) {
                          : concat(protocol_name(options.protocol), " has no rule ", dropped, " to disable. ");
 }
 
-/// Replays the actions of `previous` in `fresh`, and says how that went.
-std::string replay_actions(Run& fresh, Run& previous) {
-  const size_t total = previous.journal().size();
-  const std::vector<SkippedAction> skipped = fresh.replay_actions_of(previous);
-  // An action on several numbered messages has no form for another run, so it is not even tried.
-  if (skipped.empty() && fresh.journal().size() < total)
-    return concat("Replayed ", fresh.journal().size(), " of your ", total, " actions. ");
-  if (skipped.empty())
-    return total == 1 ? "Replayed your action. " : concat("Replayed your ", total, " actions. ");
-  const SkippedAction& first = skipped.front();
-  return concat(total == 1
-                    ? "Could not replay your action: "
-                    : concat("Replayed ", total - skipped.size(), " of your ", total, " actions. Skipped: "),
-                describe_action(first.action, fresh.scenario().world.names), " (", first.reason, ")",
-                skipped.size() > 1 ? concat(", and ", skipped.size() - 1, " more") : "", ". ");
+/// Returns `scenario` without the steps that were the user's actions.
+Scenario without_user_steps(Scenario scenario) {
+  if (std::erase_if(scenario.steps,
+                    [](const ScenarioStep& step) { return step.author == StepAuthor::user; }) == 0)
+    return scenario;
+  // The lab's start is recognized by its text.
+  for (ScenarioStep& step : scenario.steps)
+    if (step.author == StepAuthor::setup && scenario.topic == kDemonstrationTopic)
+      step.author = StepAuthor::none;
+  scenario.edited_source = write_scenario(scenario).value_or("");
+  return scenario;
+}
+
+std::vector<Action> scripted_actions(const Scenario& scenario) {
+  std::vector<Action> actions;
+  for (const ScenarioStep& step : scenario.steps)
+    if (step.author != StepAuthor::user)
+      actions.insert(actions.end(), step.actions.begin(), step.actions.end());
+  return actions;
+}
+
+/// Moves `run` as far past the last of its `actions` that `previous` has passed as that is past its own.
+void seek_same_place(Run& run, const PlacedActions& actions, const Run& previous,
+                     const PlacedActions& earlier) {
+  TimeUs time_us = previous.now_us();
+  for (size_t back = std::min(actions.size(), earlier.size()); back > 0; --back) {
+    const PlacedAction &before = earlier[earlier.size() - back], &now = actions[actions.size() - back];
+    if (before.time_us >= 0 && now.time_us >= 0 && before.after_event < previous.event())
+      time_us = now.time_us + previous.now_us() - before.time_us;
+  }
+  run.seek_time(time_us);
+}
+
+/// Returns a run like `fresh` in which the user's actions of `previous` have their places, and says how that
+/// went.
+Result<std::unique_ptr<Run>> with_actions_of(const Run& previous, const Run& fresh, std::string& notice) {
+  const PlacedActions earlier = place_actions(previous.simulation());
+  PlacedActions actions = earlier;
+  adapt_actions(actions, previous.scenario().world, fresh.scenario().world);
+  if (scripted_actions(fresh.scenario()) != scripted_actions(previous.scenario())) {
+    remove_actions(actions, [](const PlacedAction& one) { return one.step.author != StepAuthor::user; });
+    const PlacedActions script = place_actions(fresh.simulation(), {.keeps_script_times = true});
+    actions.insert(actions.begin(), script.begin(), script.end());
+  }
+  auto run = with_script(fresh.scenario(), actions).and_then([&](const Scenario& scenario) {
+    return run_like(fresh, scenario, true);
+  });
+  if (!run)
+    return fail(concat("Your actions cannot be carried over: ", run.error().text,
+                       ". Start over without them first."));
+  actions = place_actions((*run)->simulation());
+  const std::string failure = failure_text(actions, (*run)->names());
+  const size_t total = user_actions(previous).size();
+  notice += !failure.empty() ? failure + " "
+            : total == 1     ? "Your action has kept its place. "
+                             : concat("Your ", total, " actions have kept their places. ");
+  seek_same_place(**run, actions, previous, earlier);
+  return run;
 }
 
 /// Returns `run` at the same event and with all its branches, in a scenario that differs only in its names.
@@ -103,6 +150,14 @@ void LabRuns::replace_undoably(std::unique_ptr<Run> run) {
   set(std::move(run));
 }
 
+void LabRuns::replace_with_edited(std::unique_ptr<Run> run) {
+  if (own_)
+    previous_.push(std::move(own_), run->journal());
+  else if (auto kept = copy(current()->options()))
+    previous_.push(std::move(*kept), run->journal());
+  set(std::move(run));
+}
+
 void LabRuns::borrow(BorrowedRun lesson) {
   ++openings_;
   if (!borrowed_) replace(nullptr);
@@ -129,17 +184,17 @@ Result<std::unique_ptr<Run>> LabRuns::copy(const RunOptions& options) const {
 
 Result<std::string> LabRuns::start_over(RunOptions options, bool replay) {
   std::string notice = drop_foreign_rules(options);
-  Scenario scenario = current()->scenario();
+  Scenario scenario = without_user_steps(current()->scenario());
   if (const Demonstration* demonstration = find_demonstration(scenario)) {
     if (options.servers == 0) options.servers = static_cast<uint32_t>(scenario.world.servers.size());
     scenario = demonstration_scenario(*demonstration, options);
     options.servers = 0;
   }
   auto fresh = Run::create(scenario_for_protocol(scenario, options.protocol), options);
+  const bool has_actions = !user_actions(*current()).empty();
+  if (fresh && replay && has_actions) fresh = with_actions_of(*current(), **fresh, notice);
   if (!fresh) return tl::unexpected<Error>(fresh.error());
-  const size_t actions = current()->journal().size();
-  if (replay && actions > 0) notice += replay_actions(**fresh, *current());
-  if (own_ ? has_user_actions(*own_) : actions > 0) notice += "Undo restores the previous run.";
+  if (own_ ? has_user_actions(*own_) : has_actions) notice += "Undo restores the previous run.";
   keep_current((*fresh)->journal());
   set(std::move(*fresh));
   return notice;
@@ -170,17 +225,14 @@ Result<std::string> LabRuns::apply_setup(const std::string& source) {
   if (!fresh) return tl::unexpected<Error>(fresh.error());
   // New logs pose a new problem, to which the old actions do not belong.
   const bool new_logs = has_new_logs(current()->scenario().world, scenario->world);
-  if (const size_t actions = current()->journal().size(); actions > 0 && new_logs) {
+  if (const bool has_actions = !user_actions(*current()).empty(); has_actions && new_logs) {
     notice += "Started from the new logs, without your earlier actions. Undo restores them.";
-  } else if (actions > 0) {
-    notice += replay_actions(**fresh, *current());
+  } else if (has_actions) {
+    fresh = with_actions_of(*current(), **fresh, notice);
+    if (!fresh) return tl::unexpected<Error>(fresh.error());
     (*fresh)->seek(0);
   }
-  if (own_)
-    previous_.push(std::move(own_), (*fresh)->journal());
-  else if (auto kept = copy(current()->options()))
-    previous_.push(std::move(*kept), (*fresh)->journal());
-  set(std::move(*fresh));
+  replace_with_edited(std::move(*fresh));
   return notice;
 }
 
@@ -193,17 +245,19 @@ Result<std::string> LabRuns::compare_with(const RightSide& right, bool expects_c
   options.right = right;
   auto fresh = Run::create(**scenario, options);
   if (!fresh) return tl::unexpected<Error>(fresh.error());
-  const size_t actions = own_->journal().size();
-  std::string notice = replay_actions(**fresh, *own_);
-  if ((*fresh)->journal().size() == actions) notice.clear();
-  const auto has_condition = [](const ScenarioStep& step) { return step.when.kind != ConditionKind::none; };
-  if (std::any_of(own_->scenario().steps.begin(), own_->scenario().steps.end(), has_condition) &&
-      std::none_of((*scenario)->steps.begin(), (*scenario)->steps.end(), has_condition))
-    notice += "The script now goes by the left side's times, without its questions and expectations. ";
+  std::string notice;
+  if (user_actions(**fresh).size() == user_actions(*own_).size()) {
+    if (!own_->scenario().expectations.empty() && (*scenario)->expectations.empty())
+      notice +=
+          "The script's actions now go by their places in each side's story, without its questions and "
+          "expectations. ";
+    (*fresh)->seek_time(own_->now_us());
+  } else {
+    (*fresh)->replay_actions_of(*own_);
+  }
   if (own_->branches().size() > 1) notice += "Only the current branch is compared. ";
   if (!notice.empty()) notice += "Undo restores the previous run.";
-  previous_.push(std::move(own_), (*fresh)->journal());
-  set(std::move(*fresh));
+  replace_with_edited(std::move(*fresh));
   return notice;
 }
 

@@ -37,6 +37,8 @@ class LabRuns {
   void replace_with_copy(std::unique_ptr<Run> run);
   /// Makes `run` the current run, and keeps the old one for Undo even if the user has not acted in it.
   void replace_undoably(std::unique_ptr<Run> run);
+  /// Does the same for an edited version of the current run, which counts as no other opening.
+  void replace_with_edited(std::unique_ptr<Run> run);
   /// Makes `run` the current run, and drops the old one.
   void set(std::unique_ptr<Run> run);
   void borrow(BorrowedRun lesson);
@@ -46,8 +48,8 @@ class LabRuns {
 
   /// Returns a copy of the current branch at the current event, with other `options`.
   [[nodiscard]] Result<std::unique_ptr<Run>> copy(const RunOptions& options) const;
-  /// Restarts the scenario with `options`. With `replay`, the user's actions are repeated in the new run.
-  /// Returns what the user should be told, which may be empty.
+  /// Restarts the scenario with `options`. With `replay`, the user's actions keep their places in the new
+  /// run. Returns what the user should be told, which may be empty.
   Result<std::string> start_over(RunOptions options, bool replay);
   /// Runs the scenario in `source`, which rewrite_setup() has made, from its start and with the user's
   /// actions, unless it has new initial logs. Undo returns to the current run. Returns what the user should

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "engine/run/experiment_file.h"
+#include "engine/run/places/place_text.h"
 #include "ui/screens/lab/step_bar.h"
 #include "ui/views/timeline/clocks/clock_example.h"
 #include "ui/views/tools/traitor/tray_model.h"
@@ -38,10 +39,9 @@ void LabTransport::announce_event() {
   if (lab_.player.source() == nullptr ||
       ((lab_.player.playback().playing() || (lab_.live && lab_.live->following())) && event.heartbeat))
     return;
-  const std::string words = lab_.view()
-                                ? lab_.announcer.words_for_step(event.number, lab_.subjects.view().told(),
-                                                                lab_.shell.notice.visible())
-                                : lab_.announcer.words_for_event(event, lab_.player.narration());
+  const std::string words = lab_.view() ? lab_.announcer.words_for_step(event.number, lab_.subjects.told(),
+                                                                        lab_.shell.notice.visible())
+                                        : lab_.announcer.words_for_event(event, lab_.player.narration());
   if (!words.empty()) lab_.shell.semantics.say(words);
 }
 
@@ -80,7 +80,12 @@ void LabTransport::apply(const PlayerCommand& command) {
     loader_.extend_run();
     run = lab_.player.simulator();
   }
+  const size_t skipped = lab_.compares() ? run->skipped_actions(true).size() : 0;
   lab_.player.apply(command, lab_.shell);
+  if (std::holds_alternative<cmd::Perform>(command) && lab_.compares())
+    if (const std::vector<SkippedAction> now = run->skipped_actions(true); now.size() > skipped)
+      lab_.add_notice(
+          concat("On the right, ", failure_sentence(now.back().action, now.back().reason, run->names())));
   if (std::holds_alternative<cmd::Perform>(command) && run != nullptr && !run->journal().empty() &&
       run->journal().back().after_event + 1 == run->event())
     lab_.subjects.show_action();

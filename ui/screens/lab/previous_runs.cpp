@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "engine/run/places/experiment_script.h"
+
 namespace paxoscope::ui {
 
 void PreviousRuns::push(std::unique_ptr<Run> run, std::vector<JournalEntry> initial_actions) {
@@ -27,7 +29,8 @@ bool PreviousRuns::undo_restores(const Run& current) const {
 }
 
 bool has_user_actions(const Run& run) {
-  return !run.journal().empty() || run.branches().size() > 1;
+  return !run.journal().empty() || run.branches().size() > 1 ||
+         has_steps_by(run.scenario(), StepAuthor::user);
 }
 
 }  // namespace paxoscope::ui

@@ -10,6 +10,7 @@
 #include "ui/kit/bar_button.h"
 #include "ui/kit/magnified.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/lab/experiment/experiment_panel.h"
 #include "ui/screens/lab/step_bar.h"
 #include "ui/screens/player/scene_painter.h"
 
@@ -48,11 +49,17 @@ void SubjectWorkspace::open(std::optional<Subject> subject) {
   sheet_ = PhoneSheet::none;
   pace_.stop();
   if (!subject_) vote_.close();
+  if (!subject_ || run_ == nullptr) experiment_.close();
   if (subject_ && !has(*subject_)) subject_ = catalogue_->subjects.front().subject;
   if (!view_) return;
   view_->stand_still();
   view_->player().forget_moves();
   view_->player().choose(choice());
+}
+
+void SubjectWorkspace::show_experiment(const cmd::ShowExperiment& command) {
+  sheet_ = PhoneSheet::none;
+  command.is_shown&& subject_&& run_ != nullptr ? experiment_.open(command.event) : experiment_.close();
 }
 
 void SubjectWorkspace::set_follows(bool follows) {
@@ -86,6 +93,7 @@ void SubjectWorkspace::attach(const RunSource* source) {
                            : std::make_unique<StoryView>(*recording, *catalogue_);
   decisions_ = {};
   vote_.close_all();
+  experiment_.detach();
   follows_ = follows_by_default();
   open(subject_);
 }
@@ -105,10 +113,10 @@ StepChoice SubjectWorkspace::choice() const {
                     .is_brief = run_ != nullptr && follows_ && is_ready_made_comparison(*run_)};
   if (demonstration_ != nullptr)
     choice.first_us = demonstration_->story_begins_us;
-  else if (run_ != nullptr && run_->scenario().topic == kDemonstrationTopic)
-    choice.first_us = kDemonstrationStartUs;
+  else if (run_ != nullptr && stage_end_us(run_->scenario()) != 0)
+    choice.first_us = std::min(stage_end_us(run_->scenario()), kDemonstrationStartUs);
   else if (run_ != nullptr && run_->scenario().topic == kComparisonTopic && !run_->scenario().steps.empty())
-    choice.first_us = run_->scenario().steps.front().at_us;
+    choice.first_us = std::max<TimeUs>(run_->scenario().steps.front().at_us, 0);
   return choice;
 }
 
@@ -220,6 +228,7 @@ void SubjectWorkspace::refresh(RunPlayer& player, const ProgressReport* progress
        .now_s = shell.now_s});
   subject_ = view_->subject();
   if (is_new) describe(beside.names(), is_playing);
+  experiment_.refresh(view_->player(), beside.names());
   strip_.read_share = pace_.is_on() && !shell.reduced_motion ? pace_.share() : 1;
   // An action changes the future that the class has voted on.
   if (vote_revision_ != view_->player().story().run().revision() ||
@@ -276,7 +285,8 @@ void SubjectWorkspace::list_steps() {
                           : !subject ? ""
                                      : find_subject(*catalogue_, follows_ ? *subject : *subject_)->name;
     strip_.passed.push_back({caption, step_label(player.story(), step, only_subject()),
-                             stop.is_rest ? player.events()[0] : step.event, is_action});
+                             stop.is_rest ? player.events()[0] : step.event, is_action,
+                             run_ != nullptr && is_action && !step.milestones.front().is_scripted()});
   }
 }
 
@@ -332,18 +342,25 @@ void SubjectWorkspace::draw(Context& context, const Layout& layout, const Observ
   if (resting_pointer_ &&
       (distance(*resting_pointer_, ImGui::GetIO().MousePos) > 0 || ImGui::IsAnyMouseDown()))
     resting_pointer_.reset();
-  if (compares()) {
+  const Rect list = experiment_area(context, layout);
+  if (!compares()) {
+    draw_run(context, layout, cluster);
+  } else if (list.width() <= 0) {
     const Magnified magnified(layout.zoom);
     draw_scene(context, layout.stage, view_->sides(),
                {.on_side = std::bind_front(&BesideLab::on_side, &beside),
                 .ignores_pointer = resting_pointer_.has_value(),
                 .remark = view_->told().remark,
                 .remark_label = view_->is_at_rest() ? "How the sides end" : "The script says"});
-  } else {
-    draw_run(context, layout, cluster);
+  }
+  if (list.width() > 0) {
+    const Magnified magnified(layout.zoom);
+    Context own{context.frame,     context.selection, context.timeline_view, experiment_memory_,
+                context.semantics, context.commands,  context.animating};
+    draw_experiment_panel(own, list, experiment_);
   }
   if (sheet_ == PhoneSheet::actions)
-    draw_subject_act_sheet(context, layout.actions);
+    draw_subject_act_sheet(context, layout.actions, menu);
   else if (layout.scrubber.width() > 0)
     draw_strip(context, layout);
   NextButton next{.is_at_rest = view_->is_at_rest()};
@@ -351,11 +368,20 @@ void SubjectWorkspace::draw(Context& context, const Layout& layout, const Observ
     next = invites() ? NextButton{"First demonstration", "First demo", demonstrations()[due].title}
                      : NextButton{"Next demonstration", "Next demo", demonstrations()[due].title};
   next.is_automatic = pace_.is_on();
+  next.shows_experiment = experiment_.is_open();
   const bool toggles_sheet =
       draw_subject_controls(context, layout.controls, menu, sheet_ == PhoneSheet::actions, next);
   if (toggles_sheet) sheet_ = sheet_ == PhoneSheet::none ? PhoneSheet::actions : PhoneSheet::none;
   if (compares()) beside.draw_right_menus(context);
   context.animating |= toggles_sheet || view_->is_moving() || pace_.is_on();
+}
+
+Rect SubjectWorkspace::experiment_area(const Context& context, const Layout& layout) const {
+  if (!experiment_.is_open()) return {};
+  if (!layout.phone && !compares()) return layout.stage;
+  // Here it hides the clusters, so it gives way while the user chooses an action.
+  if (experiment_.is_replacing() || context.selection.picker.waits() || sheet_ != PhoneSheet::none) return {};
+  return {compares() ? layout.stage.min : layout.run.cluster.min, layout.stage.max};
 }
 
 void SubjectWorkspace::draw_run(Context& context, const Layout& layout, const Observation& cluster) {
@@ -365,8 +391,10 @@ void SubjectWorkspace::draw_run(Context& context, const Layout& layout, const Ob
   if (head.width() > 0)
     draw_step_headline(
         context,
-        {{head.min.x + margin, head.min.y + px(phone() ? 4 : 10)}, {head.max.x - margin, head.max.y}},
-        view_->told(), layout.is_lecture);
+        {{head.min.x + margin, head.min.y + px(phone() ? 4 : 10)}, {head.max.x - margin, head.max.y}}, told(),
+        layout.is_lecture);
+  const Rect list = experiment_area(context, layout);
+  if (list.width() > 0 && layout.phone) return;
   std::vector<Invitation> offered = invitations(false);
   if (!has_room_for_comparisons(layout))
     for (Invitation& one : invitations(true)) offered.push_back(std::move(one));
@@ -378,7 +406,8 @@ void SubjectWorkspace::draw_run(Context& context, const Layout& layout, const Ob
   draw_scene(lagging, {}, view_->sides(),
              {.on_side = [](Context& own, size_t /*side*/, const SceneStyle::DrawSide& draw) { draw(own); },
               .ignores_pointer = resting_pointer_.has_value(),
-              .places = SceneLayout{layout.run.cluster, sheet_ == PhoneSheet::none ? layout.stage : Rect()},
+              .places = SceneLayout{layout.run.cluster,
+                                    sheet_ == PhoneSheet::none && list.width() <= 0 ? layout.stage : Rect()},
               .column = &column});
 }
 

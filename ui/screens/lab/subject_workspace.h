@@ -15,6 +15,7 @@
 #include "ui/screens/common/run_player.h"
 #include "ui/screens/lab/beside.h"
 #include "ui/screens/lab/class_vote.h"
+#include "ui/screens/lab/experiment/experiment_editor.h"
 #include "ui/screens/lab/reading_pace.h"
 #include "ui/screens/player/decision_strip.h"
 #include "ui/screens/player/story_column.h"
@@ -37,8 +38,15 @@ class SubjectWorkspace {
   }
   /// Requires has_subjects().
   StoryView& view() { return *view_; }
+  /// Returns the headline and the reason: those of the step, or of an edit. Requires has_subjects().
+  [[nodiscard]] const ToldStep& told() const {
+    return experiment_.verdict() != nullptr ? *experiment_.verdict() : view_->told();
+  }
   /// Returns the steps at which Next stops.
   [[nodiscard]] StepChoice choice() const;
+  ExperimentEditor& experiment() { return experiment_; }
+  /// Opens or closes the list of a simulation's actions.
+  void show_experiment(const cmd::ShowExperiment& command);
   ClassVote& vote() { return vote_; }
   /// Returns whether toggle_vote() would begin one.
   [[nodiscard]] bool offers_vote() const { return subject_ && !vote_.is_shown() && prediction_; }
@@ -105,6 +113,8 @@ class SubjectWorkspace {
   [[nodiscard]] std::vector<Invitation> invitations(bool of_comparisons) const;
   void draw_run(Context& context, const Layout& layout, const Observation& cluster);
   void draw_strip(Context& context, const Layout& layout);
+  /// Returns where the list of actions stands. It has no width unless it is shown.
+  [[nodiscard]] Rect experiment_area(const Context& context, const Layout& layout) const;
 
   const Run* run_ = nullptr;  ///< Null for a recording.
   const SubjectCatalogue* catalogue_ = nullptr;
@@ -119,6 +129,8 @@ class SubjectWorkspace {
   StoryStrip strip_;
   DecisionStrip decisions_;  ///< In a comparison, it takes the place of `strip_`.
   std::optional<Prediction> prediction_;
+  ExperimentEditor experiment_;
+  Memory experiment_memory_;  ///< The screen's memory is cleared with each edit, which would scroll the list.
   ClassVote vote_;
   uint64_t vote_revision_ = 0;  ///< The run's revision and number of actions when the vote began.
   size_t vote_actions_ = 0;

@@ -7,6 +7,7 @@
 #include "analysis/story/cluster_standing.h"
 #include "analysis/story/told_story.h"
 #include "base/text.h"
+#include "engine/run/places/place_text.h"
 #include "ui/screens/player/story_column.h"
 
 namespace paxoscope::ui {
@@ -24,6 +25,15 @@ void add_standing_notes(const Phrases& phrases, const ClusterStanding& standing,
     else if ((servers & ~cut_off) == 0)
       row.cells.back() = {{"Cut off from " + phrases.name(standing.leader), PictureSpan::Tone::faint}};
   }
+}
+
+/// Says which action a side has not performed by now, if there is one.
+std::string skipped_action_text(const Run& run, const SideNames& names) {
+  for (size_t side = 0; side < (run.beside() != nullptr ? 2U : 1U); ++side)
+    if (const std::vector<SkippedAction> skipped = run.skipped_actions(side == 1); !skipped.empty())
+      return concat(names[side], names[side].empty() ? "" : ": ",
+                    failure_sentence(skipped.front().action, skipped.front().reason, run.names()));
+  return {};
 }
 
 bool precedes_action(const ObservedRun& run) {
@@ -119,6 +129,9 @@ bool StoryView::refresh(const Setting& setting) {
       told_.wants_progress = setting.reports[0] == nullptr || setting.reports[1] == nullptr;
     }
   }
+  if (is_new && is_at_rest_ && run_ != nullptr)
+    if (const std::string skipped = skipped_action_text(*run_, setting.names); !skipped.empty())
+      told_.remark = concat(skipped, player_.sides() == 2 ? " So the sides cannot be ranked." : "");
   if (is_followed) followed_.reset();
   described_ = moment();
 

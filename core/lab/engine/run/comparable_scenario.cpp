@@ -5,6 +5,7 @@
 
 #include "engine/file/setup_edit.h"
 #include "engine/file/writer.h"
+#include "engine/run/places/experiment_script.h"
 
 namespace paxoscope {
 namespace {
@@ -20,32 +21,6 @@ bool has_workload(const Run& run) {
          });
 }
 
-/// Returns the actions and remarks of the steps that `run` reaches, now or later, each at its time.
-std::vector<ScenarioStep> timed_steps(const Run& run) {
-  const std::vector<ScenarioStep>& script = run.scenario().steps;
-  const Simulation& simulation = run.simulation();
-  RunState state = simulation.state_at(0);
-  std::vector<ScenarioStep> steps;
-  do {
-    while (steps.size() < state.director.reached().size()) {
-      const ScenarioStep& step = script[steps.size()];
-      ScenarioStep timed;
-      timed.at_us = state.world.now_us();
-      for (const Action& action : step.actions) timed.at_us -= action.hold_us;
-      // The script comes first among the events of one time, but its action must follow what it has waited
-      // for.
-      if (!step.actions.empty() && step.when.kind != ConditionKind::none) ++timed.at_us;
-      timed.at_us = std::clamp(timed.at_us, steps.empty() ? 0 : steps.back().at_us, run.end_us());
-      // What was done on an earlier right side gives way to the left side's actions.
-      if (step.side != Side::right && step.side != Side::only_right) timed.actions = step.actions;
-      timed.title = step.title;
-      timed.text = step.text;
-      steps.push_back(std::move(timed));
-    }
-  } while (steps.size() < script.size() && simulation.replay(state));
-  return steps;
-}
-
 }  // namespace
 
 bool is_written_for(const Scenario& scenario, const std::string& protocol) {
@@ -58,21 +33,30 @@ Result<std::optional<Scenario>> comparable_scenario(const Run& run, const std::s
                                                     bool expects_clients) {
   Scenario scenario = run.scenario();
   const bool needs_commands = !scenario.world.same_commands && (expects_clients || has_workload(run));
-  const bool needs_times =
+  const auto has_step = [&](auto&& holds) {
+    return std::any_of(scenario.steps.begin(), scenario.steps.end(), holds);
+  };
+  const bool has_foreign_condition =
       !right_protocol.empty() && right_protocol != run.options().protocol &&
-      !is_written_for(scenario, right_protocol) &&
-      std::any_of(scenario.steps.begin(), scenario.steps.end(),
-                  [](const ScenarioStep& step) { return step.when.kind != ConditionKind::none; });
-  if (!needs_commands && !needs_times) return std::nullopt;
+      !is_written_for(scenario, right_protocol) && has_step([](const ScenarioStep& step) {
+        return step.when.kind != ConditionKind::none && step.author == StepAuthor::none;
+      });
+  // A script with questions or expectations is worth more than the places of the user's actions.
+  const bool is_judged = !scenario.expectations.empty() ||
+                         has_step([](const ScenarioStep& step) { return !step.question.words.empty(); });
+  const bool needs_places =
+      has_foreign_condition || (!run.journal().empty() && !is_judged && run.beside() == nullptr);
+  if (!needs_commands && !needs_places) return std::nullopt;
   scenario.world.same_commands |= needs_commands;
-  if (needs_times) {
-    scenario.steps = timed_steps(run);
-    scenario.expectations.clear();
-    scenario.lesson.reset();
-  }
-  return write_loadable_scenario(scenario)
-      .and_then([&](const std::string& source) { return load_edited_scenario(source, scenario.id); })
-      .map([](Scenario edited) { return std::optional(std::move(edited)); });
+  const auto as_optional = [](Scenario edited) { return std::optional(std::move(edited)); };
+  if (!needs_places)
+    return write_loadable_scenario(scenario)
+        .and_then([&](const std::string& source) { return load_edited_scenario(source, scenario.id); })
+        .map(as_optional);
+  PlacedActions actions =
+      place_actions(run.simulation(), {.keeps_script_times = true, .keeps_remarks = true});
+  name_messages(actions, 0);
+  return with_script(std::move(scenario), actions).map(as_optional);
 }
 
 }  // namespace paxoscope

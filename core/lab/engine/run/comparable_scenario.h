@@ -13,9 +13,10 @@ bool is_written_for(const Scenario& scenario, const std::string& protocol);
 
 /// Returns the scenario in which to compare `run` with `right_protocol`, or nothing if its own will do.
 ///
-/// If the script was not written for that protocol, each step gets the time at which `run` reaches it in
-/// place of its condition, and steps that it never reaches are left out. If there are clients, or
-/// `expects_clients` is set, they get WorldConfig::same_commands.
+/// The user's actions become steps of the script, so that each side performs them at the same places of its
+/// own story. So do the script's, if it was not written for that protocol. The result then has steps with an
+/// author, and takes the place of the journal. If there are clients, or `expects_clients` is set, they get
+/// WorldConfig::same_commands.
 Result<std::optional<Scenario>> comparable_scenario(const Run& run, const std::string& right_protocol,
                                                     bool expects_clients = false);
 

@@ -135,10 +135,13 @@ void Comparison::sync_actions() {
   if (undone || in_past) {
     (void)right_->load_journal({});
     repeated_.clear();
+    skipped_.clear();
   }
   for (size_t i = repeated_.size(); i < actions.size(); ++i) {
     right_stepper_.catch_up(actions[i].time_us);
-    (void)right_->perform(resolve_portable(right_->world(), actions[i].action), actions[i].time_us);
+    const Result<void> done =
+        right_->perform(resolve_portable(right_->world(), actions[i].action), actions[i].time_us);
+    if (!done) skipped_.push_back({actions[i].time_us, actions[i].action, done.error().text});
   }
   repeated_ = std::move(actions);
   sync_clock();

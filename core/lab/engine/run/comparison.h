@@ -49,6 +49,8 @@ class Comparison {
   /// Repeats the left side's actions on the right, skipping those that are impossible there, and then
   /// synchronizes the clock.
   void sync_actions();
+  /// Returns the actions that it has skipped.
+  [[nodiscard]] const std::vector<SkippedAction>& skipped() const { return skipped_; }
 
  private:
   Simulation& left_;
@@ -56,6 +58,7 @@ class Comparison {
   std::unique_ptr<Run> right_;
   Stepper& right_stepper_;
   std::vector<ScheduledAction> repeated_;  ///< The left side's actions that the right side has been given.
+  std::vector<SkippedAction> skipped_;
 };
 
 }  // namespace paxoscope

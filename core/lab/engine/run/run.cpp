@@ -142,6 +142,23 @@ Result<void> Run::extend() {
   return {};
 }
 
+std::vector<SkippedAction> Run::skipped_actions(bool on_right) const {
+  std::vector<SkippedAction> skipped;
+  const Simulation& side = on_right ? beside()->simulation_ : simulation_;
+  const std::vector<ScenarioStep>& steps = scenario().steps;
+  // Passing over a step is no event, so a story may be at rest before an experiment's last one.
+  RunState state = side.last_state();
+  const auto is_placing = [&] {
+    const size_t next = state.director.reached().size();
+    return next < steps.size() && steps[next].author != StepAuthor::none;
+  };
+  while (is_placing() && side.replay(state)) continue;
+  for (const SkippedStepAction& one : state.director.skipped())
+    if (!one.reason.empty()) skipped.push_back({one.time_us, steps[one.step].actions[one.action], one.reason});
+  if (on_right) skipped.insert(skipped.end(), comparison_->skipped().begin(), comparison_->skipped().end());
+  return skipped;
+}
+
 Result<void> Run::stand_beside(const RightSide& right) {
   RunOptions changed = options();
   if (!right.protocol.empty()) changed.protocol = right.protocol;

@@ -123,6 +123,8 @@ class Run {
   Result<void> stand_beside(const RightSide& right);
   /// Requires a right side.
   void seek_sides(const ComparedMoment& moment) { comparison_->seek(moment); }
+  /// Returns the actions that one side has not performed: those of an experiment, and an ordinary script's so far.
+  std::vector<SkippedAction> skipped_actions(bool on_right) const;
   void stand_alone() { comparison_.reset(); }
 
  private:

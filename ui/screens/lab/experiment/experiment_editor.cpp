@@ -1,0 +1,128 @@
+#include "ui/screens/lab/experiment/experiment_editor.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "engine/run/places/experiment_script.h"
+#include "engine/run/places/place_text.h"
+
+namespace paxoscope::ui {
+namespace {
+
+void scale_setting(WorldConfig& world, const cmd::EditExperiment& edit) {
+  const auto scale = [&](TimeUs& time_us) { time_us = time_us * edit.value / 100; };
+  if (edit.kind == cmd::EditExperiment::Kind::scale_latency) {
+    scale(world.latency.min_us);
+    scale(world.latency.max_us);
+    return;
+  }
+  scale(world.election_timeout_us);
+  scale(world.heartbeat_us);
+  for (ServerSettings& server : world.server_settings) scale(server.election_timeout_us);
+}
+
+}  // namespace
+
+void ExperimentEditor::open(std::optional<uint64_t> event) {
+  is_open_ = true;
+  wanted_event_ = event;
+}
+
+void ExperimentEditor::close() {
+  *this = {};
+}
+
+void ExperimentEditor::detach() {
+  journal_.reset();
+  before_.reset();
+  verdict_.reset();
+}
+
+void ExperimentEditor::select(std::optional<size_t> position) {
+  selected_ = position;
+  replaced_.reset();
+  track_.reset();
+}
+
+void ExperimentEditor::refresh(const StoryPlayer& player, const SideNames& names) {
+  if (!is_open_) return;
+  const Run& run = *player.run();
+  if (std::exchange(has_replaced_, false)) replaced_.reset();
+  if (journal_ != run.journal()) {
+    if (journal_) detach();
+    journal_ = run.journal();
+    actions_ = place_actions(run.simulation());
+    phrases_ = phrases_of(run.simulation());
+    track_.reset();
+    columns_.clear();
+  }
+  if (const std::optional<uint64_t> event = std::exchange(wanted_event_, {}))
+    for (size_t i = 0; i < actions_.size(); ++i)
+      if (actions_[i].after_event + 1 == event && !actions_[i].step.is_off) select(i);
+  if (selected_ && (*selected_ >= actions_.size() || !actions_[*selected_].is_listed())) select({});
+  if (selected_ && !track_)
+    if (Result<ActionTrack> track = ActionTrack::create(run, actions_, *selected_))
+      track_ = std::move(*track);
+  if (verdict_ && player.events() != verdict_events_) verdict_.reset();
+  if (!columns_.empty() || !player.is_complete()) return;
+  for (size_t side = 0; side < player.sides(); ++side)
+    columns_.push_back({player.sides() == 2 ? names[side] : "Now", outcomes_of(player.story(side))});
+  if (before_ && player.sides() == 1) describe_edit(player);
+}
+
+void ExperimentEditor::describe_edit(const StoryPlayer& player) {
+  std::vector<std::string> sentences = describe_changes(*before_, columns_[0].outcomes, phrases_);
+  if (sentences.empty()) sentences.emplace_back("The outcome is the same.");
+  ToldStep& told = verdict_.emplace(ToldStep{sentences.front()});
+  if (const std::string failure = failure_text(actions_, phrases_.names); !failure.empty())
+    told = {"Not every action was performed.", failure};
+  else
+    sentences.erase(sentences.begin());
+  for (const std::string& sentence : sentences) append_sentences(told.reason, sentence);
+  verdict_events_ = player.events();
+  columns_.insert(columns_.begin(), {"Before your edit", *before_});
+}
+
+Result<Scenario> ExperimentEditor::edited(const Run& run, const cmd::EditExperiment& edit) {
+  using Kind = cmd::EditExperiment::Kind;
+  Scenario scenario = run.scenario();
+  PlacedActions actions = actions_;
+  if (edit.kind == Kind::scale_timeout || edit.kind == Kind::scale_latency) {
+    scale_setting(scenario.world, edit);
+    adapt_actions(actions, run.scenario().world, scenario.world);
+    return with_script(std::move(scenario), actions);
+  }
+  if (!selected_ || !track_) return fail("this action cannot be changed");
+  const size_t position = *selected_;
+  name_messages(actions, position + (edit.kind == Kind::toggle_off ? 1 : 0));
+  PlacedAction& placed = actions[position];
+  if (edit.kind == Kind::remove) {
+    remove_action(actions, position);
+    select({});
+  } else if (edit.kind == Kind::toggle_off) {
+    placed.step.is_off = !placed.step.is_off;
+  } else if (edit.kind == Kind::move_to_stop) {
+    copy_place(track_->place_at(track_->stops()[static_cast<size_t>(edit.value)]), placed.step);
+  } else {
+    copy_place(track_->place_at(placed.time_us + edit.value), placed.step);
+  }
+  return with_script(std::move(scenario), actions);
+}
+
+Result<Scenario> ExperimentEditor::with_replacement(const Run& run, const Action& action,
+                                                    bool joins_previous) {
+  if (!joins_previous) {
+    name_messages(actions_, *replaced_);
+    actions_[*replaced_].step.actions.clear();
+  }
+  ScenarioStep& step = actions_[*replaced_].step;
+  step.actions.push_back(action);
+  step.author = StepAuthor::user;
+  step.is_off = false;
+  has_replaced_ = true;
+  journal_.reset();  // The list is no longer that of the run.
+  return with_script(run.scenario(), actions_);
+}
+
+}  // namespace paxoscope::ui

@@ -1,0 +1,12 @@
+// The list of an experiment's actions, its settings and its outcomes.
+#pragma once
+
+#include "ui/kit/view.h"
+#include "ui/screens/lab/experiment/experiment_editor.h"
+
+namespace paxoscope::ui {
+
+/// The frame must have the run that `editor` has been refreshed for. What does not fit into `area` scrolls.
+void draw_experiment_panel(Context& context, const Rect& area, ExperimentEditor& editor);
+
+}  // namespace paxoscope::ui
