@@ -7,6 +7,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "base/words.h"
+#include "engine/run/places/placed_actions.h"
 #include "ui/app/authoring.h"
 #include "ui/app/navigator.h"
 #include "ui/app/run_opener.h"
@@ -18,6 +19,17 @@
 #include "work/work_file.h"
 
 namespace paxoscope::ui {
+namespace {
+
+void seek_first_user_action(Run& run) {
+  for (const PlacedAction& placed : place_actions(run.simulation())) {
+    if (placed.step.author != StepAuthor::user || placed.step.is_off || !placed.failure.empty()) continue;
+    run.seek(placed.after_event + 1);
+    return;
+  }
+}
+
+}  // namespace
 
 Result<void> SavedWork::open(const cmd::OpenWork& command) {
   const Result<WorkItem> item = shell_.work.read(command.key);
@@ -28,8 +40,7 @@ Result<void> SavedWork::open(const cmd::OpenWork& command) {
   const bool presents = command.use == WorkUse::present;
   if (!opened->draft) {
     // A lecture tells the experiment from its first action.
-    if (presents && !opened->run->journal().empty())
-      opened->run->seek(opened->run->journal().front().after_event + 1);
+    if (presents) seek_first_user_action(*opened->run);
     opener_.load(std::move(opened->run));
     keeper_.open_experiment(presents);
     if (presents) runs_.lab().apply(cmd::TogglePresenter{});

@@ -15,6 +15,9 @@ WorkKeeper::Undoable WorkKeeper::Undoable::of(const Run& run) {
   Undoable undoable{.branches = run.branches().size()};
   for (const Branch& branch : run.branches().up_to_date())
     undoable.actions += branch.journal.size() - std::min(branch.inherited, branch.journal.size());
+  // An edit turns the journal into steps of the script.
+  for (const ScenarioStep& step : run.scenario().steps)
+    if (step.author == StepAuthor::user) undoable.actions += step.actions.size();
   return undoable;
 }
 

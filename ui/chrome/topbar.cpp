@@ -111,7 +111,7 @@ void protocol_menu(Context& context, const Rect& whole, float top, TopBarView& v
                        .checked = id == context.frame.observation.protocol,
                        .separator_above = entries.size() == own && own > 0});
   bool& replays = context.memory.of<bool>(kReplaysActions);
-  if (context.frame.run != nullptr && !context.frame.run->journal().empty())
+  if (context.frame.run != nullptr && !user_actions(*context.frame.run).empty())
     entries.push_back(
         {.label = "Replay my actions after switching", .checked = replays, .separator_above = true});
   const size_t first_size = entries.size();

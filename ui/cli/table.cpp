@@ -36,6 +36,7 @@ struct Cell {
 Cell play_cell(const Protocol<Command>& protocol, const std::string& text, const Scenario& scenario, const TableArguments& arguments) {
   Cell cell;
   const SweepRow row = play_sweep_row(protocol, scenario, arguments.seeds, arguments);
+  PAXO_ASSERT(row.incomplete.empty());  // Every protocol can perform these scripts.
   uint64_t asked = 0, answered = 0;
   for (const SeedResult& run : row.runs) {
     asked += run.requests;

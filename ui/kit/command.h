@@ -238,6 +238,7 @@ struct EditExperiment {
   enum class Kind : uint8_t {
     move_to_stop,  ///< `value` is a position in its ActionTrack.
     move_by,       ///< `value` is in microseconds.
+    replace,       ///< The user's next action takes its place.
     toggle_off,
     remove,
     scale_timeout,  ///< `value` is in percent, as for the latency.

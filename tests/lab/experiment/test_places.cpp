@@ -96,7 +96,8 @@ std::unique_ptr<Run> cut_within_prepare() {
 
 TEST_CASE("places: a cut stays within the campaign under another timeout, latency, size, seed or protocol") {
   const auto run = cut_within_prepare();
-  CHECK(listed(*run) == "crash A at the start; cut E-B,E-C 4 ms after a candidate has sent Prepare");
+  CHECK(listed(*run) ==
+        "crash A at rest, 820 ms into the run; cut E-B,E-C 4 ms after a candidate has sent Prepare");
   Scenario scenario = run->scenario();
   RunOptions options = run->options();
   SUBCASE("timeout") {
@@ -129,7 +130,7 @@ TEST_CASE("places: an action whose place never comes is reported, and the later 
   actions[2].step.is_off = true;
   const auto edited = played(*run, run->scenario(), actions);
   CHECK(failure_text(place_actions(edited->simulation()), {}) ==
-        "“Cut E–B and E–C” was not performed: the run came to rest without reaching its place.");
+        "“Cut E–B and E–C” was not performed: its place in the story never came.");
   CHECK(outcome_list(*edited).starts_with("z=3: decided at index 3; B's future for z=3: resolved;"));
   edited->run_until(20'000'000);
   REQUIRE(edited->expectations().size() == 1);
@@ -154,7 +155,7 @@ TEST_CASE("outcomes: entries, futures, changes of members, the leader and the ou
     for (const char* crash : {"crash B", "crash C", "crash D"}) act(*run, crash);
     CHECK(outcome_list(*run).find("in effect") == std::string::npos);
     CHECK(outcome_list(*run).ends_with(
-        "The leader at rest: nobody; The time without a working leader: not over"));
+        "The leader at rest: nobody; The time without a working leader: endless"));
   }
 }
 

@@ -184,6 +184,16 @@ TEST_CASE("sweep: a later fault waits for each protocol's own campaign") {
   CHECK(times.size() == 3);
 }
 
+TEST_CASE("sweep: the other side's steps, and places that only one protocol has, are not played") {
+  const SweepPlan plan =
+      plan_of(*test::start(test::load("title = 'T'\nduration = '2s'\nprotocols = ['omnipaxos', 'raft']\n"
+                                      "[cluster]\nservers = 3\n[right]\nprotocol = 'raft'\n"
+                                      "[[step]]\nat = '500ms'\ndo = 'crash A'\nside = 'right'\nby = 'user'\n"
+                                      "[[step]]\nwhen = 'message Prepare'\ndo = 'crash B'\nby = 'user'\n")));
+  CHECK(plan.scenario.steps.empty());
+  CHECK(plan.omitted_actions == 1);
+}
+
 TEST_CASE("sweep: a link restores the plan, and a damaged one is refused") {
   SweepPlan plan = plan_of(*lab_with({"only E"}));
   plan.seeds = 100;

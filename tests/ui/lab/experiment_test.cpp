@@ -4,6 +4,7 @@
 #include <initializer_list>
 #include <string>
 
+#include "engine/run/experiment_file.h"
 #include "tests/ui/lab/lab_user.h"
 
 namespace paxoscope::ui::subjects_test {
@@ -80,7 +81,7 @@ TEST_CASE(
   lab.press_all({"Action 1", "Switch it off"});
   CHECK(lab.headline() == "Not every action was performed.");
   lab.press("Close the experiment");
-  CHECK(lab.says("was not performed: the run came to rest without reaching its place."));
+  CHECK(lab.says("was not performed: its place in the story never came."));
 }
 
 TEST_CASE("experiment: acting in the past inserts the action, and one's own step opens the list") {
@@ -95,6 +96,19 @@ TEST_CASE("experiment: acting in the past inserts the action, and one's own step
   CHECK(lab.count("Action ") == 3);
   CHECK(lab.value("Action 3: A restarts").starts_with("at rest"));
   CHECK(lab.find("Delete it") != nullptr);
+}
+
+TEST_CASE(
+    "experiment: deleting a write keeps the fault that waited for it, and Start over drops every action") {
+  Experimenter lab;
+  lab.perform({"propose A z=3"});
+  lab.press("Next");
+  lab.perform({"crash A"});
+  lab.press_all({"Experiment", "Action 1", "Delete it"});
+  CHECK(lab.value("The leader at rest") == "Before your edit: E. Now: E");
+  lab.change(cmd::StartOver{});
+  CHECK(user_actions(*lab.app.run()).empty());
+  CHECK(find_demonstration(lab.app.run()->scenario()) != nullptr);
 }
 
 TEST_CASE("experiment: the list fits a phone, and Esc closes it") {

@@ -93,15 +93,15 @@ void apply_to_view(LabModel& lab, LabLoader& loader, LabTransport& transport, co
 
 void apply_lab_command(LabModel& lab, LabLoader& loader, LabTransport& transport, const Command& command) {
   if (lab.intercept(command)) return;
-  if (const auto* perform = command_if<cmd::Perform>(command);
-      perform != nullptr && edit_with_action(lab, loader, *perform))
-    return;
   // A comparison's first client must send the same commands on both sides too.
   if (const auto* perform = command_if<cmd::Perform>(command);
       perform != nullptr && perform->action.kind == ActionKind::add_client && lab.compares() &&
       !lab.borrows() && lab.player.simulator()->world().clients().empty() &&
       !lab.player.simulator()->scenario().world.same_commands)
     loader.compare_with(current_options(*lab.player.simulator()).right.value_or(RightSide()), true);
+  if (const auto* perform = command_if<cmd::Perform>(command);
+      perform != nullptr && edit_with_action(lab, loader, *perform))
+    return;
   std::visit(Overloaded{
                  [&](const PlayerCommand& one) { transport.apply(one); },
                  [&](const ViewCommand& one) { apply_to_view(lab, loader, transport, one); },

@@ -187,7 +187,8 @@ void LabLoader::apply(const SimulationCommand& command) {
                  [&](const cmd::SetProtocol& protocol) {
                    options.protocol = protocol.id;
                    if (const uint32_t size = size_after_choosing(protocol.id, run)) options.servers = size;
-                   const bool replay = lab_.memory.of<bool>(kReplaysActions);
+                   const bool replay =
+                       lab_.memory.of<bool>(kReplaysActions) || lab_.subjects.experiment().is_open();
                    start_over(options, replay);
                    if (!replay) lab_.show_warnings();
                  },
@@ -255,6 +256,7 @@ void LabLoader::compare_with(const RightSide& right, bool expects_clients) {
   if (!notice) return lab_.shell.notice.show_error(notice.error().text);
   if (!lab_.compares()) return;
   lab_.add_brief_notice(*notice);
+  lab_.report_skipped_on_right(0);
   lab_.show_warnings();
   // Somebody who is looking at the plots wants the other protocol in them.
   if (is_new && !lab_.view() && !lab_.workspace.shows_panel(PanelId::metrics))

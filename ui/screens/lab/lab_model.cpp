@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "engine/link/link.h"
+#include "engine/run/places/place_text.h"
 #include "ui/views/common/server_following.h"
 #include "ui/views/log_column/log_area.h"
 #include "ui/views/tools/script/steps.h"
@@ -82,6 +83,13 @@ void LabModel::add_brief_notice(const std::string& message) {
 
 void LabModel::show_warnings() {
   if (const Run* run = player.simulator()) add_notice(run_warnings(*run));
+}
+
+void LabModel::report_skipped_on_right(size_t known) {
+  const Run& run = *player.simulator();
+  if (const std::vector<SkippedAction> skipped = run.skipped_actions(true); skipped.size() > known)
+    add_notice("On the right, " +
+               failure_sentence(skipped[known].action, skipped[known].reason, run.names()));
 }
 
 void LabModel::select_server(ServerId id) {

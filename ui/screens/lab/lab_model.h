@@ -41,8 +41,9 @@ struct LabModel {
   RunMenu run_menu = {};
   LabDebugger debugger{shell, runs, player, workspace, run_menu.pauses, show_current_run};
   LabAnnouncer announcer = {};
-  TimeUs followed_us = -1;  ///< The playhead's position when the timeline last followed it.
-  uint32_t presses = 0;     ///< The presses of Next that wait for the story or for the run.
+  TimeUs followed_us = -1;    ///< The playhead's position when the timeline last followed it.
+  bool has_inserted = false;  ///< An action of the user's latest choice has been inserted in the past.
+  uint32_t presses = 0;       ///< The presses of Next that wait for the story or for the run.
 
   [[nodiscard]] bool compares() const;
   [[nodiscard]] bool borrows() const { return runs.borrowed() != nullptr; }
@@ -65,6 +66,8 @@ struct LabModel {
   void add_brief_notice(const std::string& message);
   /// Shows a notice about what the run's protocols ignore in its scenario, if there is anything.
   void show_warnings();
+  /// Shows a notice if a comparison's right side has not performed more than `known` actions.
+  void report_skipped_on_right(size_t known);
   /// Shows a server in the State tool, which then stops following the one that acts.
   void select_server(ServerId id);
   /// Opens the view that a link names. If the run has no such view, a notice says so.

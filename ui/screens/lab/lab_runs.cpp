@@ -6,10 +6,10 @@
 #include "analysis/experiment/action_track.h"
 #include "analysis/story/demonstrations.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "engine/file/ignored_settings.h"
 #include "engine/file/setup_edit.h"
 #include "engine/file/warnings.h"
-#include "engine/file/writer.h"
 #include "engine/run/comparable_scenario.h"
 #include "engine/run/experiment_file.h"
 #include "engine/run/places/place_text.h"
@@ -36,17 +36,33 @@ std::string drop_foreign_rules(RunOptions& options) {
                          : concat(protocol_name(options.protocol), " has no rule ", dropped, " to disable. ");
 }
 
-/// Returns `scenario` without the steps that were the user's actions.
-Scenario without_user_steps(Scenario scenario) {
-  if (std::erase_if(scenario.steps,
-                    [](const ScenarioStep& step) { return step.author == StepAuthor::user; }) == 0)
-    return scenario;
+/// Replays the journal of `previous` in `fresh`, at the same times, and says how that went.
+std::string replay_actions(Run& fresh, Run& previous) {
+  const size_t total = previous.journal().size();
+  const std::vector<SkippedAction> skipped = fresh.replay_actions_of(previous);
+  // An action on several numbered messages has no form for another run, so it is not even tried.
+  if (skipped.empty() && fresh.journal().size() < total)
+    return concat("Replayed ", fresh.journal().size(), " of your ", total, " actions. ");
+  if (skipped.empty())
+    return total == 1 ? "Replayed your action. " : concat("Replayed your ", total, " actions. ");
+  const SkippedAction& first = skipped.front();
+  return concat(total == 1
+                    ? "Could not replay your action: "
+                    : concat("Replayed ", total - skipped.size(), " of your ", total, " actions. Skipped: "),
+                describe_action(first.action, fresh.scenario().world.names), " (", first.reason, ")",
+                skipped.size() > 1 ? concat(", and ", skipped.size() - 1, " more") : "", ". ");
+}
+
+/// Returns the scenario of `run` without the steps that were the user's actions.
+Result<Scenario> without_user_steps(const Run& run) {
+  if (!has_steps_by(run.scenario(), StepAuthor::user)) return run.scenario();
+  PlacedActions actions = place_actions(run.simulation());
+  remove_actions(actions, [](const PlacedAction& one) { return one.step.author == StepAuthor::user; });
   // The lab's start is recognized by its text.
-  for (ScenarioStep& step : scenario.steps)
-    if (step.author == StepAuthor::setup && scenario.topic == kDemonstrationTopic)
-      step.author = StepAuthor::none;
-  scenario.edited_source = write_scenario(scenario).value_or("");
-  return scenario;
+  for (PlacedAction& placed : actions)
+    if (placed.step.author == StepAuthor::setup && run.scenario().topic == kDemonstrationTopic)
+      placed.step.author = StepAuthor::none;
+  return with_script(run.scenario(), actions);
 }
 
 std::vector<Action> scripted_actions(const Scenario& scenario) {
@@ -69,9 +85,16 @@ void seek_same_place(Run& run, const PlacedActions& actions, const Run& previous
   run.seek_time(time_us);
 }
 
-/// Returns a run like `fresh` in which the user's actions of `previous` have their places, and says how that
-/// went.
-Result<std::unique_ptr<Run>> with_actions_of(const Run& previous, const Run& fresh, std::string& notice) {
+/// Returns a run like `started` in which the user's actions of `previous` have their places, and says how
+/// that went. Beside a script that would lose something as a list of places, they have their times.
+Result<std::unique_ptr<Run>> with_actions_of(Run& previous, std::unique_ptr<Run> started,
+                                             std::string& notice) {
+  const Run& fresh = *started;
+  if (!has_steps_by(previous.scenario(), StepAuthor::user) &&
+      (has_sided_steps(fresh.scenario()) || is_narrated(fresh.scenario(), true))) {
+    notice += replay_actions(*started, previous);
+    return started;
+  }
   const PlacedActions earlier = place_actions(previous.simulation());
   PlacedActions actions = earlier;
   adapt_actions(actions, previous.scenario().world, fresh.scenario().world);
@@ -184,7 +207,9 @@ Result<std::unique_ptr<Run>> LabRuns::copy(const RunOptions& options) const {
 
 Result<std::string> LabRuns::start_over(RunOptions options, bool replay) {
   std::string notice = drop_foreign_rules(options);
-  Scenario scenario = without_user_steps(current()->scenario());
+  Scenario scenario;
+  if (const Result<void> done = put(without_user_steps(*current()), scenario); !done)
+    return fail(done.error().text);
   if (const Demonstration* demonstration = find_demonstration(scenario)) {
     if (options.servers == 0) options.servers = static_cast<uint32_t>(scenario.world.servers.size());
     scenario = demonstration_scenario(*demonstration, options);
@@ -192,7 +217,7 @@ Result<std::string> LabRuns::start_over(RunOptions options, bool replay) {
   }
   auto fresh = Run::create(scenario_for_protocol(scenario, options.protocol), options);
   const bool has_actions = !user_actions(*current()).empty();
-  if (fresh && replay && has_actions) fresh = with_actions_of(*current(), **fresh, notice);
+  if (fresh && replay && has_actions) fresh = with_actions_of(*current(), std::move(*fresh), notice);
   if (!fresh) return tl::unexpected<Error>(fresh.error());
   if (own_ ? has_user_actions(*own_) : has_actions) notice += "Undo restores the previous run.";
   keep_current((*fresh)->journal());
@@ -228,7 +253,7 @@ Result<std::string> LabRuns::apply_setup(const std::string& source) {
   if (const bool has_actions = !user_actions(*current()).empty(); has_actions && new_logs) {
     notice += "Started from the new logs, without your earlier actions. Undo restores them.";
   } else if (has_actions) {
-    fresh = with_actions_of(*current(), **fresh, notice);
+    fresh = with_actions_of(*current(), std::move(*fresh), notice);
     if (!fresh) return tl::unexpected<Error>(fresh.error());
     (*fresh)->seek(0);
   }
@@ -246,15 +271,14 @@ Result<std::string> LabRuns::compare_with(const RightSide& right, bool expects_c
   auto fresh = Run::create(**scenario, options);
   if (!fresh) return tl::unexpected<Error>(fresh.error());
   std::string notice;
-  if (user_actions(**fresh).size() == user_actions(*own_).size()) {
-    if (!own_->scenario().expectations.empty() && (*scenario)->expectations.empty())
-      notice +=
-          "The script's actions now go by their places in each side's story, without its questions and "
-          "expectations. ";
-    (*fresh)->seek_time(own_->now_us());
-  } else {
-    (*fresh)->replay_actions_of(*own_);
+  const size_t journaled = own_->journal().size();
+  if (user_actions(**fresh).size() + journaled > user_actions(*own_).size() || journaled == 0) {
+    (*fresh)->seek_time(own_->now_us());  // The script has taken over the journal.
+  } else if (std::string replayed = replay_actions(**fresh, *own_); (*fresh)->journal().size() != journaled) {
+    notice = std::move(replayed);
   }
+  if (is_narrated(own_->scenario(), false) && !is_narrated(**scenario, false))
+    notice += "The script now goes by each side's own story, without its questions and expectations. ";
   if (own_->branches().size() > 1) notice += "Only the current branch is compared. ";
   if (!notice.empty()) notice += "Undo restores the previous run.";
   replace_with_edited(std::move(*fresh));

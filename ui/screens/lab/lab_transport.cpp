@@ -5,7 +5,6 @@
 
 #include "base/text.h"
 #include "engine/run/experiment_file.h"
-#include "engine/run/places/place_text.h"
 #include "ui/screens/lab/step_bar.h"
 #include "ui/views/timeline/clocks/clock_example.h"
 #include "ui/views/tools/traitor/tray_model.h"
@@ -80,12 +79,10 @@ void LabTransport::apply(const PlayerCommand& command) {
     loader_.extend_run();
     run = lab_.player.simulator();
   }
-  const size_t skipped = lab_.compares() ? run->skipped_actions(true).size() : 0;
+  const bool acts_on_both = std::holds_alternative<cmd::Perform>(command) && lab_.compares();
+  const size_t skipped = acts_on_both ? run->skipped_actions(true).size() : 0;
   lab_.player.apply(command, lab_.shell);
-  if (std::holds_alternative<cmd::Perform>(command) && lab_.compares())
-    if (const std::vector<SkippedAction> now = run->skipped_actions(true); now.size() > skipped)
-      lab_.add_notice(
-          concat("On the right, ", failure_sentence(now.back().action, now.back().reason, run->names())));
+  if (acts_on_both) lab_.report_skipped_on_right(skipped);
   if (std::holds_alternative<cmd::Perform>(command) && run != nullptr && !run->journal().empty() &&
       run->journal().back().after_event + 1 == run->event())
     lab_.subjects.show_action();

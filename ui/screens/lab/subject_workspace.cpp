@@ -69,8 +69,8 @@ void SubjectWorkspace::set_follows(bool follows) {
 
 void SubjectWorkspace::open_likeliest() {
   if (!has_subjects()) return;
-  for (const JournalEntry& entry : run_->journal()) {
-    const ActionKind kind = entry.action.kind;
+  for (const Action& action : user_actions(*run_)) {
+    const ActionKind kind = action.kind;
     if (kind == ActionKind::add_spare || kind == ActionKind::reconfigure)
       return open(Subject::reconfiguration);
     if (kind == ActionKind::crash || kind == ActionKind::partition || kind == ActionKind::isolate)

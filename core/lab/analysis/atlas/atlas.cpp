@@ -127,6 +127,7 @@ std::vector<SweepRow> empty_rows() {
 /// Returns the array that public/atlas-data.js reads.
 Json result_json(const SweepRow& row) {
   // The lowest seed is the most likely to have the names in the picture.
+  PAXO_ASSERT(row.incomplete.empty());  // Every protocol can perform faults of links.
   const SeedResult* shown = &row.worst();
   for (const SeedResult& run : row.runs)
     if (run.outcome == shown->outcome && run.seed < shown->seed) shown = &run;

@@ -28,24 +28,22 @@ Result<ActionTrack> ActionTrack::create(const Run& run, const PlacedActions& act
   track.run_ = std::move(*created);
   Run& earlier = *track.run_;
   const PlacedActions played = place_actions(earlier.simulation());
+  Story story(earlier.simulation(), *earlier.simulation().protocol().info().subjects);
+  story.advance();
   Stop first{.label = "The start"};
   if (!played.empty() && played.back().is_listed()) {
     const PlacedAction& previous = played.back();
     const bool is_event = !previous.step.is_off && previous.failure.empty();
     first = {previous.after_event + (is_event ? 1 : 0), std::max<TimeUs>(previous.time_us, 0),
              "The action before"};
-    earlier.seek(first.event);
-  } else {
-    first.time_us =
-        std::min(stage_end_us(earlier.scenario()), std::max<TimeUs>(actions[position].time_us, 0));
-    earlier.seek_time(first.time_us);
-    first.event = earlier.event();
+  } else if (!played.empty()) {
+    // The stage is set once the setup's writes have come to rest.
+    first.event = story.steps().back().event;
+    first.time_us = story.steps().back().time_us;
   }
   track.stops_ = {first};
-  Story story(earlier.simulation(), *earlier.simulation().protocol().info().subjects);
-  story.advance();
   while (story.steps().back().time_us > earlier.end_us() && earlier.extend()) continue;
-  earlier.seek(story.steps().back().event);
+  earlier.seek(std::max(first.event, story.steps().back().event));
   for (const StoryStep& step : story.steps())
     if (step.event > track.stops_.back().event && step.event <= earlier.event())
       track.stops_.push_back({step.event, step.time_us, step_label(story, step)});

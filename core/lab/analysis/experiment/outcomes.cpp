@@ -29,12 +29,13 @@ class OutcomeFinder {
       add_requests();
       return std::move(outcomes_);
     }
-    for (auto milestone = milestones_.begin(); milestone != milestones_.end(); ++milestone) {
-      if (milestone->time_us < start_us_) continue;
-      if (milestone->stage == Stage::proposed && milestone->entry().kind == EntryName::Kind::command)
-        add_proposal({milestone, milestones_.end()});
-      if (milestone->action() != nullptr && milestone->action()->kind == ActionKind::reconfigure)
-        add_change({milestone, milestones_.end()});
+    for (std::span<const Milestone> later = milestones_; !later.empty(); later = later.subspan(1)) {
+      const Milestone& milestone = later.front();
+      if (milestone.time_us < start_us_) continue;
+      if (milestone.stage == Stage::proposed && milestone.entry().kind == EntryName::Kind::command)
+        add_proposal(later);
+      if (milestone.action() != nullptr && milestone.action()->kind == ActionKind::reconfigure)
+        add_change(later);
     }
     const bool repeats = story_.steps().back().milestones.front().rest() == Rest::leaders_repeat;
     add({.topic = Topic::leader,
@@ -170,7 +171,7 @@ std::string outcome_text(const Outcome& outcome, const Phrases& phrases) {
                                        {"answered", "given up", "unanswered", ""},
                                        {"in effect", "abandoned", "unfinished", ""},
                                        {"", "nobody", "always changing", ""},
-                                       {"", "", "not over", ""}};
+                                       {"", "", "endless", ""}};
   if (outcome.answer == Outcome::Answer::yes) {
     if (outcome.topic == Outcome::Topic::entry)
       return concat(phrases.words.final, " at index ", outcome.value);

@@ -38,6 +38,15 @@ bool fits_any_run(const Action& action) {
   }
 }
 
+/// Returns whether every protocol can reach the step, and SeedRun can see that.
+bool has_common_place(const ScenarioStep& step) {
+  constexpr ConditionKind kKinds[] = {ConditionKind::none, ConditionKind::rest, ConditionKind::campaign,
+                                      ConditionKind::new_leader, ConditionKind::configuration};
+  return !step.is_off && step.side == Side::both &&
+         (std::find(std::begin(kKinds), std::end(kKinds), step.when.kind) != std::end(kKinds) ||
+          step.when.state.kind == StateKind::chosen || step.when.state.kind == StateKind::committed);
+}
+
 /// What a sweep takes over from a run.
 struct RunDigest {
   PlacedActions actions;
@@ -75,7 +84,7 @@ RunDigest digest_of(const Simulation& simulation) {
   remove_actions(digest.actions,
                  [](const PlacedAction& one) { return one.step.is_off && one.failure.empty(); });
   digest.omitted_actions = static_cast<uint32_t>(remove_actions(digest.actions, [](const PlacedAction& one) {
-    return one.step.is_off || !fits_any_run(one.action());
+    return !has_common_place(one.step) || !fits_any_run(one.action());
   }));
   return digest;
 }
@@ -153,8 +162,8 @@ bool is_sweep_scenario(const Scenario& scenario) {
       return false;
   for (const ScenarioStep& step : scenario.steps) {
     const bool is_timed = step.at_us >= 0 && step.when.kind == ConditionKind::none;
-    if ((!is_timed && step.author == StepAuthor::none) || step.at_us > scenario.duration_us ||
-        step.actions.empty())
+    if ((!is_timed && step.author == StepAuthor::none) || !has_common_place(step) ||
+        step.at_us > scenario.duration_us || step.actions.empty())
       return false;
     for (const Action& action : step.actions)
       if (!fits_any_run(action) || action.hold_us != 0) return false;

@@ -33,19 +33,16 @@ Result<std::optional<Scenario>> comparable_scenario(const Run& run, const std::s
                                                     bool expects_clients) {
   Scenario scenario = run.scenario();
   const bool needs_commands = !scenario.world.same_commands && (expects_clients || has_workload(run));
-  const auto has_step = [&](auto&& holds) {
-    return std::any_of(scenario.steps.begin(), scenario.steps.end(), holds);
-  };
   const bool has_foreign_condition =
       !right_protocol.empty() && right_protocol != run.options().protocol &&
-      !is_written_for(scenario, right_protocol) && has_step([](const ScenarioStep& step) {
+      !is_written_for(scenario, right_protocol) &&
+      std::any_of(scenario.steps.begin(), scenario.steps.end(), [](const ScenarioStep& step) {
         return step.when.kind != ConditionKind::none && step.author == StepAuthor::none;
       });
-  // A script with questions or expectations is worth more than the places of the user's actions.
-  const bool is_judged = !scenario.expectations.empty() ||
-                         has_step([](const ScenarioStep& step) { return !step.question.words.empty(); });
+  // A script's questions, expectations and sides are worth more than the places of the user's actions.
   const bool needs_places =
-      has_foreign_condition || (!run.journal().empty() && !is_judged && run.beside() == nullptr);
+      has_foreign_condition || (!run.journal().empty() && run.beside() == nullptr &&
+                                !is_narrated(scenario, false) && !has_sided_steps(scenario));
   if (!needs_commands && !needs_places) return std::nullopt;
   scenario.world.same_commands |= needs_commands;
   const auto as_optional = [](Scenario edited) { return std::optional(std::move(edited)); };

@@ -120,7 +120,7 @@ void Director::look_ahead(const RunState& state) {
       seen_ = true;
     else
       skip(state.world.now_us(), state.world.event(), state.progress,
-           "the run came to rest without reaching its place");
+           kUnreachedPlace);
   }
 }
 

@@ -28,6 +28,8 @@ using MetConditions = uint64_t;
 bool holds_at_event(const Condition& condition, const RunState& state, MetConditions met,
                     ServerId subject = 0);
 
+inline constexpr char kUnreachedPlace[] = "its place in the story never came";
+
 /// An action of the script that was not performed.
 struct SkippedStepAction {
   uint32_t step = 0;

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "engine/run/places/experiment_script.h"
+#include "engine/run/places/place_text.h"
 
 namespace paxoscope::ui {
 namespace {
@@ -31,10 +32,15 @@ bool play_edited(LabModel& lab, LabLoader& loader, const Result<Scenario>& scena
   return true;
 }
 
-void play_to_rest(LabModel& lab, LabLoader& loader, const Result<Scenario>& scenario, bool joins_previous) {
-  ExperimentEditor& editor = lab.subjects.experiment();
+/// Returns the outcomes before the edit that is about to be played, or before the one that it joins.
+Outcomes outcomes_before(LabModel& lab, bool joins_previous) {
+  if (joins_previous) return lab.subjects.experiment().before();
   lab.subjects.view().player().advance();
-  Outcomes before = joins_previous ? editor.before() : outcomes_of(lab.subjects.view().player().story());
+  return outcomes_of(lab.subjects.view().player().story());
+}
+
+void play_to_rest(LabModel& lab, LabLoader& loader, const Result<Scenario>& scenario, bool joins_previous) {
+  Outcomes before = outcomes_before(lab, joins_previous);
   if (!play_edited(lab, loader, scenario, joins_previous)) return;
   Run& run = *lab.runs.current();
   StoryPlayer& player = lab.subjects.view().player();
@@ -43,7 +49,20 @@ void play_to_rest(LabModel& lab, LabLoader& loader, const Result<Scenario>& scen
   player.go_forward(player.stops().back(), *lab.view(), std::bind_front(seek_moment, std::ref(run)));
   player.forget_moves();
   lab.player.follow_run();
-  editor.show_edit(std::move(before));
+  lab.subjects.experiment().show_edit(std::move(before));
+}
+
+/// Goes to the moment before the selected action, and asks for the one that takes its place.
+void begin_replacing(LabModel& lab) {
+  ExperimentEditor& editor = lab.subjects.experiment();
+  if (!editor.selected()) return;
+  const PlacedAction& placed = editor.actions()[*editor.selected()];
+  Run& run = *lab.runs.current();
+  editor.set_replacing(true);
+  seek_moment(run, {placed.time_us - 1, {placed.after_event, std::nullopt}});
+  lab.player.follow_run();
+  lab.add_brief_notice(
+      concat("Your next action takes the place of “", action_label(placed.action(), run.names()), "”."));
 }
 
 }  // namespace
@@ -52,6 +71,10 @@ void edit_experiment(LabModel& lab, LabLoader& loader, const cmd::EditExperiment
   ExperimentEditor& editor = lab.subjects.experiment();
   if (!editor.is_open()) return;
   editor.refresh(lab.subjects.view().player(), lab.comparison.names());
+  if (lab.compares() && has_sided_steps(lab.runs.current()->scenario()))
+    return lab.shell.notice.show_error(
+        "This script treats the two sides differently. Close the comparison to edit its left side.");
+  if (edit.kind == cmd::EditExperiment::Kind::replace) return begin_replacing(lab);
   play_to_rest(lab, loader, editor.edited(*lab.runs.current(), edit), false);
 }
 
@@ -64,7 +87,11 @@ bool edit_with_action(LabModel& lab, LabLoader& loader, const cmd::Perform& comm
                  command.joins_previous);
     return true;
   }
-  if (!has_later_user_action(*run)) return false;
+  lab.has_inserted &= command.joins_previous;
+  // A branch keeps a script's narration and sides.
+  if (!has_later_user_action(*run) || has_sided_steps(run->scenario()) ||
+      (is_narrated(run->scenario(), true) && !has_steps_by(run->scenario(), StepAuthor::user)))
+    return false;
   const Playback& playback = lab.player.playback();
   const JournalEntry entry{run->event(), command.action, playback.gliding() ? -1 : playback.shown_us()};
   PlacedActions actions;
@@ -75,7 +102,13 @@ bool edit_with_action(LabModel& lab, LabLoader& loader, const cmd::Perform& comm
     name_messages(actions, position + 1);
     return with_script(run->scenario(), actions);
   });
-  if (!play_edited(lab, loader, scenario, command.joins_previous)) return true;
+  ExperimentEditor& editor = lab.subjects.experiment();
+  const std::optional<Outcomes> before =
+      editor.is_open() ? std::optional(outcomes_before(lab, lab.has_inserted)) : std::nullopt;
+  if (!play_edited(lab, loader, scenario, lab.has_inserted)) return true;
+  lab.has_inserted = true;
+  if (before) editor.show_edit(*before);
+  editor.select({});
   Run& edited = *lab.runs.current();
   edited.seek(place_actions(edited.simulation())[position].after_event + 1);
   lab.player.follow_run();

@@ -27,6 +27,7 @@ void scale_setting(WorldConfig& world, const cmd::EditExperiment& edit) {
 void ExperimentEditor::open(std::optional<uint64_t> event) {
   is_open_ = true;
   wanted_event_ = event;
+  replaced_.reset();
 }
 
 void ExperimentEditor::close() {
@@ -53,7 +54,6 @@ void ExperimentEditor::refresh(const StoryPlayer& player, const SideNames& names
     if (journal_) detach();
     journal_ = run.journal();
     actions_ = place_actions(run.simulation());
-    phrases_ = phrases_of(run.simulation());
     track_.reset();
     columns_.clear();
   }
@@ -67,21 +67,22 @@ void ExperimentEditor::refresh(const StoryPlayer& player, const SideNames& names
   if (verdict_ && player.events() != verdict_events_) verdict_.reset();
   if (!columns_.empty() || !player.is_complete()) return;
   for (size_t side = 0; side < player.sides(); ++side)
-    columns_.push_back({player.sides() == 2 ? names[side] : "Now", outcomes_of(player.story(side))});
+    columns_.push_back({player.sides() == 2 ? names[side] : "Now", outcomes_of(player.story(side)),
+                        phrases_of(player.story(side).run())});
   if (before_ && player.sides() == 1) describe_edit(player);
 }
 
 void ExperimentEditor::describe_edit(const StoryPlayer& player) {
-  std::vector<std::string> sentences = describe_changes(*before_, columns_[0].outcomes, phrases_);
+  std::vector<std::string> sentences = describe_changes(*before_, columns_[0].outcomes, columns_[0].phrases);
   if (sentences.empty()) sentences.emplace_back("The outcome is the same.");
   ToldStep& told = verdict_.emplace(ToldStep{sentences.front()});
-  if (const std::string failure = failure_text(actions_, phrases_.names); !failure.empty())
+  if (const std::string failure = failure_text(actions_, columns_[0].phrases.names); !failure.empty())
     told = {"Not every action was performed.", failure};
   else
     sentences.erase(sentences.begin());
   for (const std::string& sentence : sentences) append_sentences(told.reason, sentence);
   verdict_events_ = player.events();
-  columns_.insert(columns_.begin(), {"Before your edit", *before_});
+  columns_.insert(columns_.begin(), {"Before your edit", *before_, columns_[0].phrases});
 }
 
 Result<Scenario> ExperimentEditor::edited(const Run& run, const cmd::EditExperiment& edit) {

@@ -19,6 +19,7 @@ class ExperimentEditor {
   struct Column {
     std::string heading;
     Outcomes outcomes;
+    Phrases phrases;
   };
 
   /// Selects the action that `event` has performed, if there is one.
@@ -37,7 +38,6 @@ class ExperimentEditor {
   [[nodiscard]] const ActionTrack* track() const { return track_ ? &*track_ : nullptr; }
   /// Returns the outcomes before and after the edit, or those of two sides. It is empty until they are known.
   [[nodiscard]] const std::vector<Column>& columns() const { return columns_; }
-  [[nodiscard]] const Phrases& phrases() const { return phrases_; }
   /// Says what the latest edit has changed. Returns null once the run has moved on.
   [[nodiscard]] const ToldStep* verdict() const { return verdict_ ? &*verdict_ : nullptr; }
 
@@ -65,7 +65,6 @@ class ExperimentEditor {
   std::optional<std::vector<JournalEntry>> journal_;  ///< The one for which the members below hold.
   PlacedActions actions_;
   std::optional<ActionTrack> track_;
-  Phrases phrases_;
   std::vector<Column> columns_;
   std::optional<Outcomes> before_;
   std::optional<ToldStep> verdict_;

@@ -103,16 +103,14 @@ class ExperimentPanel {
     for (const int64_t ms : {-10, -1, 1, 10}) {
       const std::string word = concat(ms < 0 ? "−" : "+", std::abs(ms), " ms");
       const std::string label = concat("Move it ", std::abs(ms), ms < 0 ? " ms earlier" : " ms later");
-      const bool can_move =
-          placed.time_us >= 0 && (ms > 0 || placed.time_us > editor_.track()->stops().front().time_us);
+      const bool can_move = placed.time_us >= 0 && placed.failure.empty() &&
+                            (ms > 0 || placed.time_us > editor_.track()->stops().front().time_us);
       if (flow_button(row, {.word = word, .label = label, .enabled = can_move}))
         ask(context_, cmd::EditExperiment{Edit::move_by, ms * 1000});
     }
     row.min.x += px(12);
-    if (flow_button(row, {.word = "Change", .label = "Change it"})) {
-      editor_.set_replacing(true);
-      ask(context_, cmd::SeekEvent{placed.after_event});
-    }
+    if (flow_button(row, {.word = "Change", .label = "Change it"}))
+      ask(context_, cmd::EditExperiment{Edit::replace});
     if (flow_button(row, {.word = placed.step.is_off ? "Switch on" : "Switch off",
                           .label = "Switch it off",
                           .selected = placed.step.is_off,
@@ -145,13 +143,13 @@ class ExperimentPanel {
       if (column_.hot_area(concat("experiment stop ", i), spot, "Move it to: " + stops[i].label))
         ask(context_, cmd::EditExperiment{Edit::move_to_stop, static_cast<int64_t>(i)});
     }
+    if (!placed.failure.empty()) return;
     const TimeUs since_us = std::max<TimeUs>(placed.time_us - stops[passed].time_us, 0);
     const TimeUs span_us =
         passed + 1 < stops.size() ? stops[passed + 1].time_us - stops[passed].time_us : 3 * since_us;
     const float share =
         span_us > 0 ? std::min(static_cast<float>(since_us) / static_cast<float>(span_us), 0.9f) : 0;
-    canvas().AddCircleFilled({x_of(passed) + share * pitch, y}, px(7),
-                             placed.failure.empty() ? ink.accent : ink.text2);
+    canvas().AddCircleFilled({x_of(passed) + share * pitch, y}, px(7), ink.accent);
   }
 
   void draw_outcomes() {
@@ -173,23 +171,24 @@ class ExperimentPanel {
                                  [](const Outcome& one) { return one.topic >= Outcome::Topic::leader; }),
                     outcome);
     for (const Outcome& outcome : rows) {
-      const std::string subject = outcome_subject(outcome, editor_.phrases());
-      const float height =
-          paragraph(nullptr, {}, first - px(6), size, 16, 0, traces::without_markup(subject));
-      const Rect row = column_.row(height + px(8));
-      paragraph(&canvas(), {left, row.min.y + px(4)}, first - px(6), size, 16, ink.text,
-                traces::without_markup(subject));
+      const float top = column_.y();
+      float height = 0;
+      const auto write = [&](float x, float width, ImU32 colour, const std::string& words) {
+        height = std::max(height, paragraph(&canvas(), {x, top + px(4)}, width - px(8), size, 16, colour,
+                                            traces::without_markup(words)));
+      };
+      const std::string subject = outcome_subject(outcome, columns.front().phrases);
+      write(left, first, ink.text, subject);
       const Outcome* base = find_outcome(columns.front().outcomes, outcome);
       std::string spoken;
       for (size_t i = 0; i < columns.size(); ++i) {
         const Outcome* own = find_outcome(columns[i].outcomes, outcome);
-        const std::string words = own != nullptr ? outcome_text(*own, editor_.phrases()) : "none";
-        const bool differs = i > 0 && (own == nullptr || base == nullptr || *own != *base);
-        elided_text({x_of(i), row.middle().y}, differs ? Font::semibold : Font::regular, size,
-                    differs ? ink.accent : ink.body, words, pitch - px(4));
+        const std::string words = own != nullptr ? outcome_text(*own, columns[i].phrases) : "none";
+        const bool differs = own != nullptr && base != nullptr && *own != *base;
+        write(x_of(i), pitch, differs ? ink.accent : own != nullptr ? ink.body : ink.text2, words);
         append_item(spoken, ". ", columns[i].heading, ": ", words);
       }
-      column_.describe(subject, spoken, row);
+      column_.describe(subject, spoken, column_.row(height + px(8)));
     }
     column_.space(6);
   }

@@ -39,6 +39,18 @@ bool has_steps_by(const Scenario& scenario, StepAuthor author) {
                      [&](const ScenarioStep& step) { return step.author == author; });
 }
 
+bool has_sided_steps(const Scenario& scenario) {
+  return std::any_of(scenario.steps.begin(), scenario.steps.end(),
+                     [](const ScenarioStep& step) { return step.side != Side::both; });
+}
+
+bool is_narrated(const Scenario& scenario, bool counts_remarks) {
+  return (!scenario.steps.empty() && !scenario.expectations.empty()) ||
+         std::any_of(scenario.steps.begin(), scenario.steps.end(), [&](const ScenarioStep& step) {
+           return !step.question.words.empty() || (counts_remarks && !step.title.empty());
+         });
+}
+
 void copy_place(const ScenarioStep& from, ScenarioStep& to) {
   to.at_us = from.at_us;
   to.after_us = from.after_us;
@@ -48,13 +60,20 @@ void copy_place(const ScenarioStep& from, ScenarioStep& to) {
 }
 
 void remove_action(PlacedActions& actions, size_t position) {
+  const TimeUs removed_us = actions[position].time_us;
   const ScenarioStep removed = std::move(actions[position].step);
   actions.erase(actions.begin() + static_cast<ptrdiff_t>(position));
   if (position == actions.size()) return;
   ScenarioStep& next = actions[position].step;
-  if (next.when.kind == ConditionKind::rest && next.at_us < 0 && removed.at_us >= 0) {
-    next.at_us = removed.at_us;  // It is the first now, and must not come before the start.
-    next.after_us = -1;
+  if (next.when.kind == ConditionKind::state && !removed.actions.empty() &&
+      removed.actions[0].text == next.when.state.text && actions[position].failure.empty()) {
+    next.when = {};
+    next.then_us = -1;
+    next.after_us = actions[position].time_us - removed_us;
+  }
+  if (next.when.kind == ConditionKind::rest && next.after_us >= 0) {
+    next.after_us += std::max({removed.at_us, removed.after_us, removed.then_us, TimeUs{0}});
+    if (removed.at_us >= 0) next.at_us = std::exchange(next.after_us, -1);
   }
   if (!follows_previous(next)) return;
   const TimeUs delay_us = next.after_us;

@@ -20,10 +20,16 @@ bool sets_stage(const Scenario& scenario, size_t position);
 TimeUs stage_end_us(const Scenario& scenario);
 /// Returns whether any step has this author.
 bool has_steps_by(const Scenario& scenario, StepAuthor author);
+/// Returns whether the script treats two sides differently, which one list of places cannot.
+bool has_sided_steps(const Scenario& scenario);
+/// Returns whether its script has questions or expectations, or with `counts_remarks` any narration. Places
+/// lose those.
+bool is_narrated(const Scenario& scenario, bool counts_remarks);
 
 /// Copies the timing and the condition.
 void copy_place(const ScenarioStep& from, ScenarioStep& to);
-/// The later actions keep their places. One whose place was only a delay after this one takes over its place.
+/// The later actions keep their places. If the next one's was counted from this action, or from what became
+/// of its write, it is now counted from where this one was.
 void remove_action(PlacedActions& actions, size_t position);
 /// Removes all actions for which `is_removed` holds, and returns how many.
 size_t remove_actions(PlacedActions& actions, bool (*is_removed)(const PlacedAction&));

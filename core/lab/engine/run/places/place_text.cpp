@@ -4,7 +4,6 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
-#include "engine/run/places/experiment_script.h"
 #include "replica/subjects.h"
 #include "view/describe_text.h"
 #include "world/action_text.h"
@@ -32,14 +31,14 @@ std::string landmark_text(const Condition& when, const ProtocolInfo* protocol) {
 }  // namespace
 
 std::string delay_text(TimeUs delay_us) {
-  return delay_us < 1'000'000 ? action_text::decimal(delay_us, 1000, 3) + " ms"
-                              : action_text::decimal(delay_us / 1000, 1000, 3) + " s";
+  if (delay_us < 100'000) return action_text::decimal(delay_us, 1000, 3) + " ms";
+  const TimeUs ms = (delay_us + 500) / 1000;
+  return ms < 1000 ? concat(ms, " ms") : action_text::decimal(ms, 1000, 3) + " s";
 }
 
 std::string place_text(const ScenarioStep& step, const ProtocolInfo* protocol) {
   if (step.when.kind == ConditionKind::rest && step.at_us >= 0)
-    return step.at_us <= kDemonstrationStartUs ? "at the start"
-                                               : concat("at rest, ", delay_text(step.at_us), " into the run");
+    return concat("at rest, ", delay_text(step.at_us), " into the run");
   if (step.when.kind == ConditionKind::rest)
     return step.after_us > 0 ? concat("at rest, at least ", delay_text(step.after_us), " later") : "at rest";
   if (step.when.kind != ConditionKind::none)

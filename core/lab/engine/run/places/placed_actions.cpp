@@ -172,7 +172,7 @@ class ActionPlacer final : private Recorder {
     for (; skipped_ < skipped.size() && skipped[skipped_].event <= last_event; ++skipped_) {
       const SkippedStepAction& one = skipped[skipped_];
       const ScriptPosition position{one.step, one.action};
-      if (script_[one.step].actions.empty() && !options_.keeps_remarks) continue;
+      if (!has_actions(script_[one.step]) && (!options_.keeps_remarks || one.action > 0)) continue;
       // An action that a server has refused is an event, and so has been added.
       if (position >= next_) add_scripted(position, since.at(one.time_us));
       actions_.back().failure = one.reason;

@@ -9,8 +9,6 @@
 
 namespace paxoscope {
 
-inline constexpr char kUnreachedPlace[] = "the run ends without reaching its place";
-
 struct PlacedAction {
   /// Its timing and condition are the place, relative to the step before it. It has an author, and one action
   /// unless it is a remark.
