@@ -367,6 +367,38 @@ TEST_CASE("a loop around two servers parts them from the others; Escape leaves e
   }
 }
 
+TEST_CASE("no way to partition the network heals a link") {
+  for (const std::string_view way : {"loop", "button", "card"}) {
+    CAPTURE(way);
+    Handed shown;
+    shown.press(concat("Link A", kDash, "B"));
+    if (way == "loop") {
+      const ImVec2 c = shown.server(3), d = shown.server(4);
+      shown.draw({{d.x - 50, d.y - 50}, {c.x + 50, c.y - 50}, {c.x + 50, c.y + 42}, {d.x - 50, d.y + 42}, {d.x - 50, d.y - 42}});
+      shown.up();
+    } else if (way == "button") {
+      for (const char* label : {"Partition", "Server C", "Server D", "Apply the partition"}) shown.press(label);
+    } else {
+      for (const char* label : {"More faults", "Partition…", "C on the other side", "D on the other side", "Partition C, D from A, B, E"})
+        shown.press(label);
+    }
+    CHECK(shown.value(concat("Link A", kDash, "B")) == "cut");
+    CHECK(shown.value("Links") == "7 links are cut");
+  }
+}
+
+TEST_CASE("Partition offers a bridge, a star, a chain and a server that cannot receive") {
+  const char* const shapes[][3] = {{"Bridge…", "Server C joins D, E to A, B", "cut A-D,A-E,B-D,B-E;"},
+                                   {"Star…", "Hub A", "cut B-C,B-D,B-E,C-D,C-E,D-E;"},
+                                   {"Chain…", "A–B–C–D–E", "cut A-C,A-D,A-E,B-D,B-E,C-E;"},
+                                   {"A server that cannot receive…", "Server B cannot receive", "cut A>B,C>B,D>B,E>B;"}};
+  for (const auto& [shape, row, action] : shapes) {
+    Handed shown;
+    for (const char* label : {"Partition", "Shapes", shape, row}) shown.press(label);
+    CHECK(shown.journal() == action);
+  }
+}
+
 TEST_CASE("a line on a phone cuts as well") {
   Handed shown(390);
   std::vector<ImVec2> inwards = shown.across("Server A", "Server B");

@@ -123,6 +123,8 @@ void add_menu_controls(Context& context, Controls& controls, RowDensity density)
   }
   if (armed == PickableAction::propose)
     controls.push_back(menu_control(context, "proposal options", "Options", kWholeCluster, true));
+  if (armed == PickableAction::partition && context.frame.task == nullptr)
+    controls.push_back(menu_control(context, "partition shapes", "Shapes", kShapesMenu));
   if (armed == PickableAction::partition)
     controls.push_back({"apply partition",
                         {.word = "Apply",

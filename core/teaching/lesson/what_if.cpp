@@ -10,6 +10,7 @@
 #include "engine/run/experiment_file.h"
 #include "engine/run/played.h"
 #include "engine/run/run_inputs.h"
+#include "lesson/without_healing.h"
 #include "view/lookup.h"
 #include "world/describe_names.h"
 
@@ -64,30 +65,8 @@ std::string timer_to_expire(const Run& run, ServerId id) {
   return server->timers.empty() ? "" : server->timers.front().id;
 }
 
-/// Returns `partition`, or a `cut` of the links between its two groups if it would heal a link within one.
-Action without_healing(const Run& run, const Action& partition) {
-  const InstanceSet side{partition.groups[0], partition.twin_groups.empty() ? 0 : partition.twin_groups[0]};
-  const Observation seen = run.observe({1, 1});
-  Action cut{.kind = ActionKind::cut};
-  bool heals = false;
-  for (const LinkView& link : seen.links) {
-    if (is_client(link.from) || is_client(link.to) || identity_of(link.from) == identity_of(link.to))
-      continue;
-    if (side.has(link.from) == side.has(link.to))
-      heals |= !link.up;
-    else if (side.has(link.from))
-      cut.more.push_back({link.from, link.to});
-  }
-  if (!heals || cut.more.empty()) return partition;
-  cut.a = cut.more.back().a;
-  cut.b = cut.more.back().b;
-  cut.more.pop_back();
-  return cut;
-}
-
 Result<void> perform_on_side(Run& run, Action action, TimeUs at_us) {
-  if (action.kind == ActionKind::partition && action.groups.size() == 2)
-    action = without_healing(run, action);
+  if (action.kind == ActionKind::partition) action = without_healing(run.observe({1, 1}), action);
   if (action.kind == ActionKind::fire && action.text.empty()) {
     action.text = timer_to_expire(run, action.a);
     const World::Host* host = run.world().host(action.a);

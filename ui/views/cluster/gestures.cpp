@@ -1,6 +1,8 @@
 // Hands on the stage: who holds what, how it is drawn, what comes of letting go.
 #include "base/text.h"
 #include "engine/file/setup_edit.h"
+#include "engine/run/run.h"
+#include "lesson/without_healing.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
@@ -125,7 +127,10 @@ void draw_stroke(Context& context, const Rect& area, const StageLayout& layout, 
       read_stroke(line, layout, pairs, context.selection.one_way_lines != ImGui::GetIO().KeyShift);
   using Kind = StrokeMeaning::Kind;
   if (released) {
-    if (meaning.kind != Kind::nothing) perform(context, action_of(meaning));
+    if (meaning.kind == Kind::nothing) return;
+    // One server's point of view does not show which links are cut.
+    const Run* run = context.selection.eyes != 0 ? context.frame.run : nullptr;
+    perform(context, without_healing(run != nullptr ? run->observe({1, 1}) : context.frame.observation, action_of(meaning)));
     return;
   }
   const bool nothing = meaning.kind == Kind::nothing, up = heals(meaning);

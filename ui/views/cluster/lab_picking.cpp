@@ -1,5 +1,6 @@
 #include "ui/views/cluster/lab_picking.h"
 
+#include "lesson/without_healing.h"
 #include "ui/kit/widgets.h"
 #include "view/describe_text.h"
 
@@ -24,7 +25,8 @@ void cancel_pick(Context& context) {
 }
 
 void apply_pick(Context& context) {
-  perform(context, context.selection.picker.apply(context.frame.observation));
+  const Observation& seen = context.frame.observation;
+  perform(context, without_healing(seen, context.selection.picker.apply(seen)));
 }
 
 bool pick_server(Context& context, ServerId id) {

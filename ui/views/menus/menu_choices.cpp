@@ -7,6 +7,7 @@
 #include "kinds/kinds.h"
 #include "protocols.h"
 #include "ui/kit/names.h"
+#include "ui/views/cluster/gestures.h"
 #include "ui/views/cluster/links.h"
 #include "ui/views/cluster/messages.h"
 #include "ui/views/cluster/stage.h"
@@ -202,6 +203,7 @@ Choices fault_choices(const Observation& observation) {
   choices[first_byzantine].entry.separator_above = true;
   choices.push_back(page_row("Partition\xe2\x80\xa6", Page::sides));
   separate(choices);
+  choices.push_back(page_row("Bridge, star or chain…", Page::shapes));
   choices.push_back(page_row("Cut a link in one direction…", Page::one_way));
   choices.push_back(page_row("Make a link flap…", Page::flap));
   choices.push_back(page_row("Latency, loss and duplication…", Page::network, "L"));
@@ -320,10 +322,63 @@ Choices one_way_choices(const Observation& observation, ServerId from) {
   return choices;
 }
 
+/// A shape only cuts links, so the user may want to heal the network first.
+Choices shape_choices(const Observation& observation) {
+  Choices choices{page_row("Two sides…", Page::sides), page_row("Bridge…", Page::bridge), page_row("Star…", Page::star),
+                  page_row("Chain…", Page::chain), page_row("A server that cannot receive…", Page::send_only)};
+  for (size_t i = 1; i <= 3; ++i) choices[i].entry.enabled = server_count(observation) >= 3;
+  if (!has_link_to_heal(observation)) return choices;
+  choices.push_back(row("Heal all links first", make(ActionKind::heal_all), icon::link));
+  choices.back().stays_open = true;
+  separate(choices);
+  return choices;
+}
+
+/// Returns the row that makes `shape` around the first of `ring`, which lists all servers in the ring's order. A twin shares its server's place.
+Choice shape_row(const Observation& observation, Page shape, const std::vector<ServerId>& ring) {
+  const size_t half = (ring.size() + 1) / 2;
+  const auto place = [&](ServerId id) -> size_t { return std::find(ring.begin(), ring.end(), identity_of(id)) - ring.begin(); };
+  std::vector<LinkEnds> cut;
+  for (const LinkView& link : observation.links) {
+    const size_t from = place(link.from), to = place(link.to), first = std::min(from, to), last = std::max(from, to);
+    const bool directed = shape == Page::send_only;
+    if (!joins_servers(link) || (!directed && link.from > link.to)) continue;
+    const bool is_cut = directed               ? to == 0
+                        : shape == Page::chain ? last > first + 1
+                                               : first > 0 && (shape == Page::star || (first < half && last >= half));
+    if (is_cut) cut.push_back({link.from, link.to, directed});
+  }
+  std::string label = (shape == Page::star ? "Hub " : shape == Page::chain ? "" : "Server ") + server_name(observation, ring[0]);
+  if (shape == Page::send_only) label += " cannot receive";
+  for (size_t i = 1; i < ring.size() && (shape == Page::chain || shape == Page::bridge); ++i)
+    label += (shape == Page::chain ? "–" : i == 1 ? " joins " : i == half ? " to " : ", ") + server_name(observation, ring[i]);
+  Choice choice = row(std::move(label), action_of(StrokeMeaning{.kind = StrokeMeaning::Kind::cut, .links = cut}), nullptr, true);
+  choice.entry.enabled = !cut.empty();
+  return choice;
+}
+
+/// Offers `shape` around each server.
+Choices shape_rows(const Observation& observation, Page shape) {
+  std::vector<ServerId> ring;
+  for (const ServerView& server : observation.servers)
+    if (!is_twin(server.id)) ring.push_back(server.id);
+  Choices choices;
+  for (size_t i = 0; i < ring.size(); ++i) {
+    choices.push_back(shape_row(observation, shape, ring));
+    std::rotate(ring.begin(), ring.begin() + 1, ring.end());
+  }
+  return choices;
+}
+
 /// Returns a page of the menus that concern the whole cluster.
 Choices cluster_choices(const Observation& observation, const Item& item, Page page, const MenuDraft& draft, std::string& title) {
   const auto titled = [&](const char* words, Choices choices) { return title = words, choices; };
-  switch (page) {
+  switch (page == Page::main && item == kShapesMenu ? Page::shapes : page) {
+    case Page::shapes: return titled("Shape of the network", shape_choices(observation));
+    case Page::bridge: return titled("Bridge", shape_rows(observation, page));
+    case Page::star: return titled("Star", shape_rows(observation, page));
+    case Page::chain: return titled("Chain", shape_rows(observation, page));
+    case Page::send_only: return titled("Can send but not receive", shape_rows(observation, page));
     case Page::members: return titled("Next configuration", member_choices(observation, draft));
     case Page::clients: return titled("Clients", client_choices(observation));
     case Page::snapshot: return titled("Snapshot or trim", snapshot_choices(observation));
