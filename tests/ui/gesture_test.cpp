@@ -317,7 +317,9 @@ TEST_CASE("a line across a link cuts it, across several cuts them by one action,
   shown.up();
   CHECK(shown.journal() == "cut A-B;cut A-C,A-D,A-E;");
   for (const char* other : {"B", "C", "D", "E"}) CHECK(shown.value("Link A" + std::string(kDash) + other) == "cut");
-  shown.draw(under);
+  // A has moved away from the others.
+  const ImVec2 alone = shown.server(1), unit = direction(alone, lerp(shown.server(3), shown.server(4), 0.5f)), gap = along(alone, unit, 80);
+  shown.draw({along(gap, {-unit.y, unit.x}, 90), gap, along(gap, {unit.y, -unit.x}, 90)});
   CHECK(shown.value("On release") == "Heal 4 links");
   shown.up();
   for (const char* other : {"B", "C", "D", "E"}) CHECK(shown.value("Link A" + std::string(kDash) + other) == "up");
@@ -364,6 +366,31 @@ TEST_CASE("a loop around two servers parts them from the others; Escape leaves e
     if (escapes) shown.key(ImGuiKey_Escape);
     shown.up();
     CHECK(shown.journal() == (escapes ? "" : "partition C,D|A,B,E;"));
+  }
+}
+
+TEST_CASE("a dragged server stays where it is put until the links change, and no link changes with it") {
+  for (const int width : {1440, 390}) {
+    CAPTURE(width);
+    Handed shown(width);
+    const ImVec2 home = shown.server(1), target = lerp(shown.server(2), shown.server(5), 0.5f);
+    const std::vector<ImVec2> way{home, lerp(shown.server(3), shown.server(4), 0.5f), target};
+    shown.draw(way);
+    shown.key(ImGuiKey_Escape);
+    shown.up();
+    CHECK(distance(shown.server(1), home) < 2);
+    shown.draw(way);
+    shown.up();
+    CHECK(distance(shown.server(1), target) < 2);
+    CHECK(shown.journal().empty());
+    REQUIRE(shown.app.run()->perform(*parse_action("crash B")));
+    shown.refresh();
+    CHECK(distance(shown.server(1), target) < 2);
+    shown.draw({target, shown.server(2)});
+    shown.up();
+    CHECK(distance(shown.server(1), shown.server(2)) > 30);
+    shown.press(concat("Link C", kDash, "D"));
+    CHECK(distance(shown.server(1), home) < 2);
   }
 }
 

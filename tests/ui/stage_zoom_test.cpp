@@ -37,6 +37,13 @@ struct Touched : Shown {
   float apart() { return middle("Server C").x - middle("Server D").x; }
 };
 
+/// With all links up, the servers stand on their ring.
+App::Fixed ring_fixture() {
+  App::Fixed fixed = main_fixture();
+  for (LinkView& link : fixed.observation.links) link.up = true;
+  return fixed;
+}
+
 /// Below C and D, which stay in view when the stage is enlarged around it.
 const ImVec2 kMiddle{240, 604};
 
@@ -60,7 +67,7 @@ TEST_CASE("what is between the fingers stays there, within the field and three t
 }
 
 TEST_CASE("two fingers on the stage show it from nearer, and the whole comes back by its button") {
-  Touched shown(main_fixture());
+  Touched shown(ring_fixture());
   const float before = shown.apart();
   const SemanticItem server = *shown.find("Server A");
   shown.spread(kMiddle, 1.5f);
@@ -75,7 +82,7 @@ TEST_CASE("two fingers on the stage show it from nearer, and the whole comes bac
 }
 
 TEST_CASE("two fingers move a stage that is near; so does the wheel, and with Ctrl it zooms") {
-  Touched shown(main_fixture());
+  Touched shown(ring_fixture());
   const float before = shown.apart();
   shown.wheel(kMiddle, 2);
   CHECK(shown.apart() == doctest::Approx(before * 1.5625f).epsilon(0.02));

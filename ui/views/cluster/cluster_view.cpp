@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <map>
 
 #include "base/text.h"
 #include "ui/kit/layout_recorder.h"
@@ -38,8 +39,11 @@ struct ClusterMemory {
   uint64_t membership = 0;
   StageMetrics metrics;
   StageLayout layout;
+  /// Where the user has put servers, as shares of the field. It holds until the links or the servers change.
+  std::map<ServerId, ImVec2> dragged;
   StageLayout glide_start;
   double glide_start_s = -10;
+  bool is_gliding = false;
   StageLayout shown;  ///< The layout while it glides or is zoomed.
   std::vector<LinkPair> pairs;
   std::vector<LinkPair>
@@ -81,8 +85,28 @@ void group_by_role(const Observation& seen, std::vector<ServerId>& ring) {
   std::rotate(ring.begin(), ring.begin() + acceptors / 2, ring.end());
 }
 
-/// Recomputes the layout if the area, the servers or their regions have changed. It does not depend on what
-/// servers do, so that they stay in place while their labels change.
+/// A link that flaps counts as working, and so does one to a server that is down.
+CutMatrix cuts_between(const Observation& seen, const std::vector<ServerId>& servers) {
+  CutMatrix cuts{};
+  if (servers.size() > kMaxShapedServers) return cuts;
+  for (const LinkView& link : seen.links) {
+    if (link.up || !joins_servers(link)) continue;
+    const size_t from = std::find(servers.begin(), servers.end(), link.from) - servers.begin(),
+                 to = std::find(servers.begin(), servers.end(), link.to) - servers.begin();
+    if (from < servers.size() && to < servers.size() && cuts[from][to] < 2) cuts[to][from] = ++cuts[from][to];
+  }
+  return cuts;
+}
+
+bool move_to_share(ClusterMemory& memory, ServerId id, ImVec2 share) {
+  const Rect& field = memory.layout.field;
+  return move_server(memory.layout, id,
+                     {field.min.x + share.x * field.width(), field.min.y + share.y * field.height()},
+                     memory.scale, memory.metrics);
+}
+
+/// Recomputes the layout if the area, the servers, their regions or their links have changed. It does not
+/// depend on what servers do, so that they stay in place while their labels change.
 void update_layout(const Frame& frame, const Rect& area, const ClusterStyle& style, ClusterMemory& memory) {
   const Observation& seen = frame.observation;
   InstanceSet instances;
@@ -93,11 +117,19 @@ void update_layout(const Frame& frame, const Rect& area, const ClusterStyle& sty
   if (style.labels == ClusterStyle::Labels::status && instances.twins == 0)
     for (const ShownRegion& region : shown_regions(frame)) regions.push_back(region.servers);
   for (const ServerSet servers : regions) membership = hash_of(membership, servers);
-  const StageMetrics metrics = metrics_of(seen, style);
+  StageMetrics metrics = metrics_of(seen, style);
+  std::vector<ServerId> servers;
+  servers.reserve(seen.servers.size());
+  for (const ServerView* server : servers_in_display_order(seen)) servers.push_back(server->id);
+  if (!metrics.spreads) group_by_role(seen, servers);
+  if (style.follows_links) metrics.cuts = cuts_between(seen, servers);
   const bool same_cluster = memory.scale == scale() && memory.membership == membership;
   if (same_cluster && memory.area == area && memory.metrics == metrics) return;
-  memory.glide_start = std::move(memory.layout);
-  memory.glide_start_s = same_cluster && style.glides && !frame.reduced_motion ? frame.now_s : -10;
+  const bool links_changed = memory.metrics.cuts != metrics.cuts;
+  if (links_changed || memory.membership != membership) memory.dragged.clear();
+  const bool glides = style.glides || (links_changed && regions.empty() && drawing_on_screen());
+  memory.glide_start = std::move(memory.is_gliding ? memory.shown : memory.layout);
+  memory.glide_start_s = same_cluster && glides && !frame.reduced_motion ? frame.now_s : -10;
   memory.area = area;
   memory.scale = scale();
   memory.membership = membership;
@@ -106,11 +138,8 @@ void update_layout(const Frame& frame, const Rect& area, const ClusterStyle& sty
     memory.layout = std::move(*boxed);
     return;
   }
-  std::vector<ServerId> servers;
-  servers.reserve(seen.servers.size());
-  for (const ServerView* server : servers_in_display_order(seen)) servers.push_back(server->id);
-  if (!metrics.spreads) group_by_role(seen, servers);
   memory.layout = lay_out_stage(area, servers, scale(), metrics);
+  for (const auto& [id, share] : memory.dragged) move_to_share(memory, id, share);
 }
 
 /// Returns the layout that lies `share` of the way between two layouts of the same servers.
@@ -167,7 +196,8 @@ class ClusterPainter {
     react_to_links(context_, layout_, memory_.drawn_pairs, memory_.capsules,
                    on_server || on_message || outside, true);
     react_to_regions(context_, regions_, on_server || on_message || outside);
-    if (!context_.frame.read_only) react_to_gestures(context_, field_, layout_, memory_.pairs);
+    if (!context_.frame.read_only)
+      if (const auto held = react_to_gestures(context_, field_, layout_, memory_.pairs)) follow_drag(*held);
     react_to_zoom(context_, field_, layout_);
     return std::move(result_);
   }
@@ -177,15 +207,24 @@ class ClusterPainter {
     constexpr double kGlideSeconds = 0.3;
     update_layout(context_.frame, area_, style_, memory_);
     const double glided = (context_.frame.now_s - memory_.glide_start_s) / kGlideSeconds;
+    memory_.is_gliding = !zoomed_ && glided >= 0 && glided < 1;
     if (zoomed_) {
       memory_.shown = zoomed(memory_.layout, context_.selection.zoom, field_);
-    } else if (glided >= 0 && glided < 1) {
+    } else if (memory_.is_gliding) {
       memory_.shown = blend_layouts(memory_.glide_start, memory_.layout, eased(glided));
       context_.animating = true;
     } else {
       return memory_.layout;
     }
     return memory_.shown;
+  }
+
+  void follow_drag(const NodePlace& held) {
+    const StageZoom& zoom = context_.selection.zoom;
+    const ImVec2 share{((held.centre.x - field_.min.x) / field_.width() + zoom.shift.x) / zoom.factor,
+                       ((held.centre.y - field_.min.y) / field_.height() + zoom.shift.y) / zoom.factor};
+    if (move_to_share(memory_, held.id, share)) memory_.dragged[held.id] = share;
+    context_.animating = true;
   }
 
   /// Notes which servers have raised their term since the last frame. A long jump through time raises none.

@@ -52,7 +52,8 @@ std::vector<Outline> member_outlines(const StageLayout& layout, ServerSet member
   std::vector<ImVec2> corners;
   for (const NodePlace& node : layout.nodes)
     if (contains(members, node.id)) corners.push_back(node.centre);
-  bool touches_outsider = false;
+  // Away from the ring, the members are not the corners of a convex polygon.
+  bool touches_outsider = layout.is_rearranged;
   for (const NodePlace& node : layout.nodes)
     for (size_t i = 0; i < corners.size() && !contains(members, node.id); ++i)
       touches_outsider |=

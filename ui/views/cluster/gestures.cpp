@@ -29,6 +29,7 @@ struct Hand {
   uint64_t message = 0;
   ServerId server = 0;
   ImVec2 start;
+  ImVec2 origin;  ///< The dragged server's centre when it was taken.
   bool resume = false;  ///< time stood still for it
   std::vector<ImVec2> line;
   StrokeMeaning meaning;  ///< of the line
@@ -147,7 +148,7 @@ void drag_server(Context& context, const Rect& area, const StageLayout& layout, 
   const ImVec2 pointer = ImGui::GetIO().MousePos;
   const std::vector<ShownRegion> regions = shown_regions(context.frame);
   if (!released) dashed_circle(canvas(), pointer, layout.radius, ink.accent, px(2), px(5), px(4));
-  for (size_t i = 0; i < regions.size() && layout.has_regions; ++i) {
+  for (size_t i = 0; i < regions.size(); ++i) {
     const Rect& box = layout.hulls[i].rect;
     if (!box.contains(pointer) || contains(regions[i].servers, id)) continue;
     WorldConfig world = scenario.world;
@@ -173,11 +174,14 @@ void begin(const Context& context, const Rect& area, const StageLayout& layout) 
   kept.start = ImGui::GetIO().MousePos;
   kept.at = under.kind == Item::Kind::message ? Hand::At::message : Hand::At::stage;
   kept.message = under.number;
-  // A spare that was added during the run is not part of the setup, so it cannot be moved.
-  if (layout.has_regions && under.kind == Item::Kind::server && contains(set_of(context.frame.scenario.world.servers), under.a)) {
-    kept.at = Hand::At::server;
-    kept.server = under.a;
-  }
+  // Outside regions a label's box is mostly empty, and a line may begin there.
+  const NodePlace* node = under.kind == Item::Kind::server ? layout.node(under.a) : nullptr;
+  if (node == nullptr || (!layout.has_regions && distance(kept.start, node->centre) > layout.radius * layout.ring)) return;
+  // A spare that was added during the run is not part of the setup, so it cannot move to another region.
+  const bool is_fixed = layout.has_regions && !contains(set_of(context.frame.scenario.world.servers), under.a);
+  kept.at = is_fixed ? Hand::At::nothing : Hand::At::server;
+  kept.server = under.a;
+  kept.origin = node->centre;
 }
 
 }  // namespace
@@ -217,22 +221,24 @@ void light_gesture(const Context& context, const StageLayout& layout) {
     if (meaning.enclosed().has(node.id)) canvas().AddCircle(node.centre, layout.radius + px(12), colour, 0, px(2));
 }
 
-void react_to_gestures(Context& context, const Rect& area, const StageLayout& layout, const std::vector<LinkPair>& pairs) {
+std::optional<NodePlace> react_to_gestures(Context& context, const Rect& area, const StageLayout& layout, const std::vector<LinkPair>& pairs) {
   Hand& kept = hand(context);
   const ImGuiIO& io = ImGui::GetIO();
   if (io.MouseClicked[0]) kept = {}, begin(context, area, layout);
   if (kept.at == Hand::At::nothing) {
     context.selection.gesture = false;
-    return;
+    return {};
   }
+  std::optional<NodePlace> held;
   const MessageView* message = kept.at == Hand::At::message ? message_of(context.frame.observation, kept.message) : nullptr;
   const bool lost = !ImGui::IsMousePosValid() || (!io.MouseDown[0] && !io.MouseReleased[0]) ||
                     (kept.at == Hand::At::message && message == nullptr);
   if (lost || (kept.moves && key_pressed(ImGuiKey_Escape))) {
     if (kept.resume) ask(context, cmd::Play{});
+    if (kept.at == Hand::At::server && kept.moves) held = {kept.server, kept.origin};
     kept = {};
     context.animating = true;
-    return;
+    return held;
   }
   if (!kept.moves && distance(kept.start, io.MousePos) > px(kSlack)) {
     kept.moves = true;
@@ -245,12 +251,15 @@ void react_to_gestures(Context& context, const Rect& area, const StageLayout& la
     cover(area);
     if (message != nullptr)
       drag_message(context, area, layout, *message, io.MouseReleased[0]);
+    else if (kept.at == Hand::At::server && !layout.has_regions)
+      held = {kept.server, along(io.MousePos, along(kept.origin, kept.start, -1), 1)};
     else if (kept.at == Hand::At::server)
       drag_server(context, area, layout, kept.server, io.MouseReleased[0]);
     else
       draw_stroke(context, area, layout, pairs, io.MouseReleased[0]);
   }
   if (io.MouseReleased[0]) kept = {};
+  return held;
 }
 
 }  // namespace paxoscope::ui

@@ -1,8 +1,9 @@
-// What a hand does on the stage: a message dragged along its link, a line drawn across links, a loop around servers.
+// What a hand does on the stage: a message or a server dragged, a line drawn across links, a loop around servers.
 // The meaning of a gesture is pure arithmetic (read_drag, read_stroke); it is shown while the hand moves and becomes
 // one action when it lets go. Escape, or a second finger, lets go of everything.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -58,7 +59,7 @@ std::string words_of(const StrokeMeaning& meaning, const std::vector<std::string
 void hold_message(const Context& context, const StageLayout& layout, std::vector<Capsule>& capsules);
 /// Lights the links and servers that the line drawn so far means; below messages and servers.
 void light_gesture(const Context& context, const StageLayout& layout);
-/// Begins, follows and ends gestures, and draws them over the stage.
-void react_to_gestures(Context& context, const Rect& area, const StageLayout& layout, const std::vector<LinkPair>& pairs);
+/// Begins, follows and ends gestures, and draws them over the stage. While a server is dragged, returns where it should stand.
+std::optional<NodePlace> react_to_gestures(Context& context, const Rect& area, const StageLayout& layout, const std::vector<LinkPair>& pairs);
 
 }  // namespace paxoscope::ui

@@ -14,6 +14,7 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr float kCutAlpha = 0.5f;
+constexpr float kFadedAlpha = 0.3f;  ///< For a cut link in a shape, which shows by itself what is missing.
 
 LinkPair& pair_of(std::vector<LinkPair>& pairs, ServerId a, ServerId b) {
   const auto place =
@@ -45,16 +46,16 @@ void draw_tag(Canvas& list, const Rect& box, std::string_view words, float size)
   text(list, box.middle(), Align::centre, Font::mono, size, ink.text, words);
 }
 
-/// Draws the working direction as a whole line with an arrowhead, and the cut direction as a stub beside it.
+/// Draws the working direction as a whole line with an arrowhead, and if `with_stub` the cut direction beside it.
 void draw_one_way(Canvas& list, const LinkPlace& place, const LinkPair& pair, float share, ImU32 colour,
-                  float thick, float weight) {
+                  float thick, float weight, bool with_stub) {
   const ImVec2 from = pair.up_ab ? place.from : place.to, to = pair.up_ab ? place.to : place.from;
   const float size = weight * scale();
   const ImVec2 unit = direction(from, to), middle = lerp(place.from, place.to, share);
   const ImVec2 across{-unit.y, unit.x};
   list.AddLine(from, to, colour, thick);
   arrow_head(list, along(middle, unit, 6 * size), unit, std::max(13 * size, thick * 4), colour);
-  cut_line(list, along(to, across, 14 * size), along(middle, across, 14 * size), 1, weight, kCutAlpha);
+  if (with_stub) cut_line(list, along(to, across, 14 * size), along(middle, across, 14 * size), 1, weight, kCutAlpha);
 }
 
 /// Whether a capsule or its head lies on a place.
@@ -122,10 +123,18 @@ bool are_most_cut(const std::vector<LinkPair>& pairs) {
          std::ssize(pairs);
 }
 
+/// Returns whether the working links are the picture. All links of a crowded ring would be a tangle.
+bool shows_shape(const Observation& seen, const StageLayout& layout, const ClusterStyle& style) {
+  return layout.is_shaped || (style.follows_links && !layout.crowded && !layout.has_regions &&
+                              std::any_of(seen.links.begin(), seen.links.end(),
+                                          [](const LinkView& link) { return !link.up && joins_servers(link); }));
+}
+
 /// How strongly a working link is drawn, from 0 to 1. `most_cut`: what is left is what matters.
 float strength_of(const Observation& seen, const StageLayout& layout, const LinkPair& pair,
                   const ClusterStyle& style, bool most_cut) {
   const bool dead = !is_up(seen, pair.a) || !is_up(seen, pair.b);
+  if (shows_shape(seen, layout, style)) return dead ? 0.3f : 1;
   if (style.links <= ClusterStyle::Links::faint) {
     const bool notable = pair.in_use || pair.slow || pair.loss_permille > 0 || pair.can_heal();
     if (layout.crowded && !notable && !most_cut) return 0;
@@ -160,6 +169,8 @@ void draw_link(const Context& context, const StageLayout& layout, const LinkPlac
   const bool busy = style.links <= ClusterStyle::Links::faint,
              bold = style.links == ClusterStyle::Links::bold;
   const float weight = busy ? 1 : std::max(1.0f, layout.radius / px(bold ? 24 : 30));
+  if (pair.cut() && layout.is_shaped && !lit)
+    return dashed_line(list, place.from, place.to, with_alpha(ink.danger, kFadedAlpha), line_width(1), px(3), px(6));
   if (pair.cut())
     return cut_line(list, place.from, place.to, share, weight * (lit ? 1.3f : 1),
                     lit    ? 1.0f
@@ -167,13 +178,14 @@ void draw_link(const Context& context, const StageLayout& layout, const LinkPlac
                            : kCutAlpha);
   const float strength = lit ? 1 : strength_of(context.frame.observation, layout, pair, style, most_cut);
   if (strength <= 0) return;
+  const bool strong = shows_shape(seen, layout, style);
   const float thick = bold ? layout.radius * 0.136f
                            : line_width(lit                    ? 2.5f
-                                        : pair.in_use || !busy ? 2 * weight
+                                        : pair.in_use || !busy || strong ? 2 * weight
                                                                : 1.5f);
-  const ImU32 colour = lit ? ink.text2 : with_alpha(bold ? ink.text2 : ink.link, strength);
+  const ImU32 colour = lit ? (strong ? ink.text : ink.text2) : with_alpha(bold || strong ? ink.text2 : ink.link, strength);
   if (pair.one_way()) {
-    draw_one_way(list, place, pair, share, colour, thick, weight);
+    draw_one_way(list, place, pair, share, colour, thick, weight, !layout.is_shaped);
   } else if (pair.flap_us > 0) {
     dashed_line(list, place.from, place.to, pair.in_outage ? ink.danger : colour, thick, 8 * scale(),
                 8 * scale());

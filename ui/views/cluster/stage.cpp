@@ -181,6 +181,7 @@ ClusterResult draw_stage(Context& context, const Rect& area, const StageStyle& s
     if (!style.has_heading && !phone() && seen.servers.size() > 3 && area.width() < px(340)) cluster.max_radius = 22;
   }
   if (style.is_passive) cluster.input = ClusterStyle::Input::aim;
+  cluster.follows_links = true;
   cluster.aim = style.aim;
   cluster.instance = style.instance;
   cluster.quorum_marks = style.quorum_marks;

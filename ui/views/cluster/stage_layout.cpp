@@ -8,13 +8,14 @@ namespace paxoscope::ui {
 namespace {
 
 constexpr float kHalfTurn = 3.14159265f;
+constexpr float kMaxShapedLink = 300;  ///< In CSS pixels.
 
 /// One way to place everything; the cheapest one that fits is taken.
 struct Attempt {
   FactsLevel level;
   float radius;  ///< CSS
   float widen;   ///< exponent on the horizontal share: below 1 pushes servers to the sides
-  float even;    ///< 0: heights of a polygon, 1: evenly spaced heights
+  float even;    ///< 0: heights of a polygon, 1: evenly spaced heights. In a shape, above 0 leaves room for labels on top.
   /// Where the layout keeps room for labels.
   enum class Margin : uint8_t { sides, slim, none, bottom } margin = Margin::sides;
 };
@@ -41,10 +42,12 @@ float attempt_cost(const Attempt& a, const StageMetrics& metrics) {
 /// Places nodes and facts of one attempt at a layout that spreads.
 class Placer {
  public:
-  Placer(const Rect& room, const std::vector<ServerId>& servers, float scale, const Attempt& attempt, const StageMetrics& metrics)
-      : scale_(scale), attempt_(attempt), room_(room), servers_(servers), metrics_(metrics) {
+  Placer(const Rect& room, const std::vector<ServerId>& servers, float scale, const Attempt& attempt, const StageMetrics& metrics,
+         const NetworkShape& shape)
+      : scale_(scale), attempt_(attempt), room_(room), servers_(servers), metrics_(metrics), shape_(shape) {
+    layout_.is_shaped = layout_.is_rearranged = !shape.points.empty();
     layout_.ring = metrics.ring;
-    layout_.crowns_above = !metrics.crown_in_label || attempt.level >= FactsLevel::one;
+    layout_.crowns_above = metrics.spreads && (!metrics.crown_in_label || attempt.level >= FactsLevel::one);
     layout_.radius = css(attempt.radius);
     layout_.level = attempt.level;
   }
@@ -53,16 +56,17 @@ class Placer {
   StageLayout& layout() { return layout_; }
   /// Links through facts, and facts on a side where nobody expects them.
   float flaws() const {
-    const float crossings = 4.5f * static_cast<float>(layout_.crossings);
-    return crossings + 0.3f * static_cast<float>(unusual_) + 12 * shortage() + 24 * emptiness();
+    const float crossings = 4.5f * static_cast<float>(layout_.crossings) + 1.5f * static_cast<float>(faded_crossings_);
+    return crossings + 0.3f * static_cast<float>(unusual_) + (layout_.is_shaped ? 30 : 12) * shortage() + 24 * emptiness();
   }
 
  private:
   float css(float value) const { return value * scale_; }
   float clearance() const { return layout_.radius * layout_.ring; }
+  bool is_drawn_strong(size_t i, size_t j) const { return !layout_.is_shaped || metrics_.cuts[i][j] < 2; }
 
   /// How much the links lack, on average, of the length that a labelled message needs: 0 to 1. Of four servers the two in the middle
-  /// can be closest; otherwise only neighbours count.
+  /// can be closest; otherwise only neighbours count. In a shape, all working links do.
   float shortage() const {
     const size_t count = layout_.nodes.size();
     const auto lack = [&](size_t i, size_t j) {
@@ -70,15 +74,23 @@ class Placer {
       return std::clamp(1 - length / css(metrics_.label_width * 1.4f), 0.0f, 1.0f);
     };
     float sum = 0;
+    if (layout_.is_shaped) {
+      float links = 0;
+      for (size_t i = 0; i < count; ++i)
+        for (size_t j = 0; j < i; ++j)
+          if (is_drawn_strong(i, j)) sum += lack(i, j), ++links;
+      return sum / std::max(links, 1.0f);
+    }
     for (size_t i = 0; i < count && count > 1; ++i) sum += lack(i, (i + 1) % count) / static_cast<float>(count);
     return count == 4 ? std::max(sum, lack(0, 2)) : sum;
   }
 
   /// Returns how far a ring of more than five servers is from filling half of the room. Its links are short in
   /// any layout, so it would otherwise shrink to a thumbnail between its labels. Dropping the labels to fill the
-  /// room gains nothing.
+  /// room gains nothing, in a shape either.
   float emptiness() const {
     constexpr float kThumbnail = 0.25f;
+    if (layout_.is_shaped) return attempt_.level == FactsLevel::none ? 2 * kThumbnail : 0;
     if (layout_.nodes.size() <= 5) return 0;
     if (attempt_.level == FactsLevel::none) return kThumbnail;
     Rect ring{layout_.nodes[0].centre, layout_.nodes[0].centre};
@@ -98,21 +110,44 @@ class Placer {
   };
 
   bool place_nodes() {
+    if (layout_.is_shaped) return place_shape() && nodes_are_apart();
     Polygon polygon;
     if (!spread_polygon(polygon)) return false;
     for (uint32_t i = 0; i < servers_.size(); ++i) place_node(i, polygon);
     return nodes_are_apart();
   }
 
-  /// The polygon takes all of the room but the attempt's margin.
-  bool spread_polygon(Polygon& polygon) const {
-    const auto n = static_cast<uint32_t>(servers_.size());
+  /// Returns where the servers' centres may lie: all of the room but the attempt's margin.
+  Rect centres_room() const {
     const ImVec2 facts = facts_size(metrics_, attempt_.level);
     const float top = room_.min.y + clearance() + (layout_.crowns_above ? layout_.radius * 0.72f : 0);
     const float below = attempt_.margin == Attempt::Margin::bottom ? css(facts.y + 4) + layout_.radius * 0.1f : 0;
     const float bottom = room_.max.y - clearance() - below;
     const float side = attempt_.margin == Attempt::Margin::sides ? facts_gap(clearance()) + css(facts.x) : std::max(clearance(), css(facts.x / 2));
     const float room = (room_.width() / 2 - side - css(2)) * (attempt_.margin == Attempt::Margin::slim ? 0.88f : 1);
+    return {{room_.middle().x - room, top}, {room_.middle().x + room, bottom}};
+  }
+
+  /// Returns false if a working link would touch a server that it passes.
+  bool place_shape() {
+    Rect room = centres_room();
+    // In a shape, the lowest servers may have no side free for a label, and the highest ones neither.
+    if (attempt_.even > 0) room.min.y += css(facts_size(metrics_, attempt_.level).y);
+    if (room.width() < css(40) || room.height() < 0) return false;
+    const ImVec2 stretch = shape_.stretch({room.width(), room.height()});
+    std::vector<ImVec2> centres = shape_.points;
+    for (size_t i = 0; i < centres.size(); ++i) {
+      centres[i] = {std::round(room.middle().x + centres[i].x * std::min(stretch.x, css(kMaxShapedLink))),
+                    std::round(room.middle().y + centres[i].y * std::min(stretch.y, css(kMaxShapedLink)))};
+      layout_.nodes.push_back({servers_[i], centres[i]});
+    }
+    return link_clearance(centres, metrics_.cuts) >= layout_.radius * 1.15f + css(2);
+  }
+
+  bool spread_polygon(Polygon& polygon) const {
+    const auto n = static_cast<uint32_t>(servers_.size());
+    const Rect centres = centres_room();
+    const float top = centres.min.y, bottom = centres.max.y, room = centres.width() / 2;
     const float lowest = n == 1 ? -1 : -std::cos(2 * kHalfTurn * static_cast<float>(n / 2) / static_cast<float>(n));
     const float depth = 1 + std::max(lowest, 0.0f), widest = n == 3 ? std::pow(0.866f, attempt_.widen) : 1;
     const float height = n == 1 ? 0 : std::min({(bottom - top) / depth, room * 1.25f, css(340)});
@@ -159,7 +194,7 @@ class Placer {
     for (size_t i = 0; i < layout_.nodes.size(); ++i) {
       const ImVec2 css_size = facts_size(metrics_, attempt_.level);
       const ImVec2 size{css(css_size.x), css(css_size.y)};
-      int best = -1, best_crossings = 1000;
+      int best = -1, best_crossings = 1000 * kStrongCrossing;
       for (int option = 0; option < kOptions && best_crossings > 0; ++option) {
         FactsSide side = FactsSide::right;
         const Rect rect = facts_at(i, option, size, &side);
@@ -170,13 +205,14 @@ class Placer {
       if (best < 0) return false;
       NodePlace& node = layout_.nodes[i];
       node.facts = facts_at(i, best, size, &node.side);
-      layout_.crossings += best_crossings;
+      layout_.crossings += best_crossings / kStrongCrossing;
+      faded_crossings_ += best_crossings % kStrongCrossing;
       if (best >= kOutward) ++unusual_;
     }
     return true;
   }
 
-  static constexpr int kOptions = 12, kOutward = 5;
+  static constexpr int kOptions = 12, kOutward = 5, kStrongCrossing = 32;
 
   /// Options from the best one on: outward at the height that suits, then higher and lower, then the other
   /// sides.
@@ -242,14 +278,14 @@ class Placer {
     return true;
   }
 
-  /// Links that run through the words.
+  /// Links that run through the words. A faded one counts 1, because lost messages still travel on it, and any other kStrongCrossing.
   int count_crossings(const Rect& rect) const {
     int crossings = 0;
     const Rect wide = grown(rect, css(2));
     for (size_t a = 0; a < layout_.nodes.size(); ++a)
       for (size_t b = a + 1; b < layout_.nodes.size(); ++b) {
         const ImVec2 from = layout_.nodes[a].centre, to = layout_.nodes[b].centre;
-        crossings += touches(from, to, wide);
+        if (touches(from, to, wide)) crossings += is_drawn_strong(a, b) ? kStrongCrossing : 1;
       }
     return crossings;
   }
@@ -259,11 +295,30 @@ class Placer {
   const Rect room_;
   const std::vector<ServerId>& servers_;
   const StageMetrics& metrics_;
+  const NetworkShape& shape_;
   StageLayout layout_;
   int unusual_ = 0;
+  int faded_crossings_ = 0;
 };
 
-void add_links(StageLayout& layout) {
+/// Moves a cut link sideways if it would run through servers, as in a chain, where it would also hide under working links.
+void bypass_servers(const StageLayout& layout, LinkPlace& link) {
+  const ImVec2 unit = direction(link.from, link.to), normal{-unit.y, unit.x};
+  float passed = 0, side = 0;
+  for (const NodePlace& node : layout.nodes) {
+    if (node.id == link.a || node.id == link.b || distance(node.centre, link.from, link.to) > layout.radius * 1.2f) continue;
+    ++passed;
+    side += (node.centre.x - link.from.x) * normal.x + (node.centre.y - link.from.y) * normal.y;
+  }
+  if (passed == 0) return;
+  // Crowns are above their servers, so a link that has the choice passes below.
+  const float shift = std::copysign(layout.radius * (1.1f + 0.4f * passed), std::fabs(side) > layout.radius / 3 ? -side : normal.y);
+  link.from = along(link.from, normal, shift);
+  link.to = along(link.to, normal, shift);
+}
+
+void add_links(StageLayout& layout, const CutMatrix& cuts) {
+  layout.links.clear();
   const float end = link_end(layout.radius * layout.ring);
   for (size_t i = 0; i < layout.nodes.size(); ++i) {
     for (size_t j = i + 1; j < layout.nodes.size(); ++j) {
@@ -277,6 +332,7 @@ void add_links(StageLayout& layout) {
       const float shown_end = std::min(end, distance(a, b) * 0.4f);
       link.from = along(a, unit, shown_end);
       link.to = along(b, unit, -shown_end);
+      if (layout.is_shaped && cuts[i][j] == 2) bypass_servers(layout, link);
       layout.links.push_back(link);
     }
   }
@@ -293,6 +349,7 @@ Rect client_box_in(const Rect& field, float scale, const StageMetrics& metrics) 
 
 void add_client_links(StageLayout& layout, const Rect& box) {
   layout.clients = box;
+  layout.client_links.clear();
   if (box.width() <= 0) return;
   for (const NodePlace& node : layout.nodes) {
     const ImVec2 unit = direction(node.centre, box.middle());
@@ -331,14 +388,21 @@ void place_marks(StageLayout& layout, float scale) {
   }
 }
 
-/// Tries all sizes. Nothing is placed if the room is too small for the servers.
-StageLayout spread_layout(const Rect& room, const std::vector<ServerId>& servers, float scale, const StageMetrics& metrics) {
+void connect_servers(StageLayout& layout, const Rect& clients, float scale, const StageMetrics& metrics) {
+  add_links(layout, metrics.cuts);
+  add_client_links(layout, clients);
+  place_marks(layout, metrics.spreads ? std::max(scale, layout.radius / 26) : scale);
+}
+
+/// Tries all sizes of `shape`, or of a polygon if it has no points. Nothing is placed if the room is too small for the servers.
+StageLayout spread_layout(const Rect& room, const std::vector<ServerId>& servers, float scale, const StageMetrics& metrics,
+                          const NetworkShape& shape) {
   StageLayout best;
   float best_cost = 1e9f;
   const auto attempt = [&](const Attempt& way) {
     const float cost = attempt_cost(way, metrics);
-    if (cost >= best_cost) return;
-    Placer placer(room, servers, scale, way, metrics);
+    if (cost >= best_cost || (way.widen < 1 && !shape.points.empty())) return;
+    Placer placer(room, servers, scale, way, metrics, shape);
     if (!placer.place()) return;
     const float whole = cost + placer.flaws();
     if (whole < best_cost) best_cost = whole, best = std::move(placer.layout());
@@ -354,14 +418,27 @@ StageLayout spread_layout(const Rect& room, const std::vector<ServerId>& servers
   return best;
 }
 
-/// Spreads the servers around the clients' box, or else under it.
+/// Spreads the servers around the clients' box, if there is one, or else under it.
 StageLayout spread_around_clients(const Rect& room, const Rect& box, const std::vector<ServerId>& servers, float scale,
-                                  StageMetrics metrics) {
+                                  StageMetrics metrics, const NetworkShape& shape) {
+  if (box.width() <= 0) return spread_layout(room, servers, scale, metrics, shape);
   if (metrics.keep_clear.width() <= 0) {
     metrics.keep_clear = grown(box, 6 * scale);
-    if (StageLayout around = spread_layout(room, servers, scale, metrics); !around.nodes.empty()) return around;
+    if (StageLayout around = spread_layout(room, servers, scale, metrics, shape); !around.nodes.empty()) return around;
   }
-  return spread_layout({{room.min.x, box.max.y}, room.max}, servers, scale, metrics);
+  return spread_layout({{room.min.x, box.max.y}, room.max}, servers, scale, metrics, shape);
+}
+
+/// Returns the metrics with which a shape replaces `ring`. Its servers are no larger, so that they do not swell when a link is cut.
+StageMetrics shape_metrics(const StageLayout& ring, float scale, StageMetrics metrics) {
+  metrics.max_radius = ring.radius / scale;
+  metrics.min_radius = std::max(metrics.min_radius, 12.0f);
+  if (metrics.spreads) return metrics;
+  metrics.ring = ring.ring;
+  metrics.label_width = 80;
+  metrics.label_sizes = {ImVec2{104, kStatusLabelHeight}, {68, kStatusLabelHeight}, {56, kStatusChipHeight}};
+  if (ring.crowded) metrics.label_sizes = {ImVec2{}, {}, {34, 18}};
+  return metrics;
 }
 
 }  // namespace
@@ -395,7 +472,7 @@ bool StageMetrics::operator==(const StageMetrics& other) const {
   return spreads == other.spreads && max_radius == other.max_radius && min_radius == other.min_radius && ring == other.ring &&
          std::equal(label_sizes.begin(), label_sizes.end(), other.label_sizes.begin(), same) && label_width == other.label_width &&
          title == other.title && crown_in_label == other.crown_in_label && keep_clear == other.keep_clear &&
-         same(clients, other.clients);
+         same(clients, other.clients) && cuts == other.cuts;
 }
 
 StageLayout lay_out_stage(const Rect& area, const std::vector<ServerId>& servers, float scale, const StageMetrics& metrics) {
@@ -403,14 +480,38 @@ StageLayout lay_out_stage(const Rect& area, const std::vector<ServerId>& servers
   const float edge = 4 * scale;
   const Rect room{{field.min.x + edge, field.min.y}, {field.max.x - edge, field.max.y - edge}};
   const Rect clients = client_box_in(field, scale, metrics);
-  StageLayout layout = !metrics.spreads       ? lay_out_ring(area, servers, scale, metrics.title, clients)
-                       : clients.width() > 0 ? spread_around_clients(room, clients, servers, scale, metrics)
-                                             : spread_layout(room, servers, scale, metrics);
+  StageLayout layout = metrics.spreads ? spread_around_clients(room, clients, servers, scale, metrics, {})
+                                       : lay_out_ring(area, servers, scale, metrics.title, clients);
+  const NetworkShape shape = network_shape(metrics.cuts, layout.nodes.size(), {room.width() / scale - 70, room.height() / scale - 60});
+  if (!shape.points.empty()) {
+    StageLayout shaped = spread_around_clients(room, clients, servers, scale, shape_metrics(layout, scale, metrics), shape);
+    shaped.crowded = layout.crowded;
+    // The ring is better than a shape whose servers are too small for their names.
+    if (shaped.radius >= std::min(layout.radius, 10 * scale)) layout = std::move(shaped);
+  }
   layout.field = field;
-  add_links(layout);
-  add_client_links(layout, clients);
-  place_marks(layout, metrics.spreads ? std::max(scale, layout.radius / 26) : scale);
+  connect_servers(layout, clients, scale, metrics);
   return layout;
+}
+
+bool move_server(StageLayout& layout, ServerId id, ImVec2 centre, float scale, const StageMetrics& metrics) {
+  const NodePlace* found = layout.node(id);
+  if (found == nullptr || layout.has_regions) return false;
+  NodePlace& moved = layout.nodes[found - layout.nodes.data()];
+  ImVec2 by{std::round(centre.x - moved.centre.x), std::round(centre.y - moved.centre.y)};
+  const Rect& field = layout.field;
+  for (const Rect& part : {moved.facts, layout.crowns_above ? layout.crown_box(moved) : Rect{}, around(moved.centre, layout.radius, layout.radius)})
+    if (part.width() > 0)
+      by = {std::max(std::min(by.x, field.max.x - part.max.x), field.min.x - part.min.x),
+            std::max(std::min(by.y, field.max.y - part.max.y), field.min.y - part.min.y)};
+  centre = along(moved.centre, by, 1);
+  for (const NodePlace& node : layout.nodes)
+    if (node.id != id && distance(node.centre, centre) < 2.4f * layout.radius) return false;
+  moved.centre = centre;
+  moved.facts = {along(moved.facts.min, by, 1), along(moved.facts.max, by, 1)};
+  layout.is_rearranged = true;
+  connect_servers(layout, layout.clients, scale, metrics);
+  return true;
 }
 
 std::optional<StageLayout> lay_out_regions(const Rect& area, const std::vector<ServerSet>& regions, float scale,
@@ -429,7 +530,7 @@ std::optional<StageLayout> lay_out_regions(const Rect& area, const std::vector<S
   for (ServerId id = 1; id <= kMaxServers; ++id)
     for (const RegionPlan::Server& server : plan->servers)
       if (server.id == id) layout.nodes.push_back({id, server.centre, server.label, FactsSide::below});
-  add_links(layout);
+  add_links(layout, {});
   add_client_links(layout, client_box_in(layout.field, scale, metrics));
   const auto region_with = [&](ServerId id) {
     size_t position = 0;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "ui/kit/view.h"
+#include "ui/views/cluster/network_shape.h"
 
 namespace paxoscope::ui {
 
@@ -52,6 +53,8 @@ struct StageLayout {
   std::vector<LinkPlace> client_links;  ///< From each server to that box, in the order of `nodes`.
   std::vector<HullPlace> hulls;  ///< One for each region, in their order.
   bool has_regions = false;
+  bool is_shaped = false;        ///< The servers have left the ring for the shape of their network.
+  bool is_rearranged = false;    ///< The same, or the user has moved one.
   bool crowded = false;          ///< A ring of so many servers that most labels and idle links are left out.
   int crossings = 0;             ///< links that run through facts (0 unless the stage is very small)
 
@@ -78,12 +81,18 @@ struct StageMetrics {
   bool crown_in_label = false;
   Rect keep_clear{};  ///< In device pixels.
   ImVec2 clients{};   ///< The size of the clients' box in the upper right corner. Zero if there is none.
+  CutMatrix cuts{};   ///< The links whose shape the servers take. If all work, the servers form a ring.
 
   bool operator==(const StageMetrics& other) const;
 };
 
-/// Places servers (in this order) in `area` (device pixels, title included) as a polygon, the first at the top.
+/// Places servers (in this order) in `area` (device pixels, title included) as a polygon, the first at the top, or else in
+/// the shape of `metrics.cuts`.
 StageLayout lay_out_stage(const Rect& area, const std::vector<ServerId>& servers, float scale, const StageMetrics& metrics = {});
+
+/// Moves a server with its label and links as near to `centre` as the field allows. Returns false, and changes nothing, if it would
+/// cover another server. `scale` and `metrics` are those that the layout was made with.
+bool move_server(StageLayout& layout, ServerId id, ImVec2 centre, float scale, const StageMetrics& metrics);
 
 /// Places the servers of each region in a box. All links between two regions share one line. Returns nothing if
 /// `area` is too small for that.
