@@ -193,7 +193,7 @@ Figure timeline_figure(const Frame& frame, const TimelineView& visible) {
 }
 
 std::string stage_svg(const Frame& frame) {
-  return figure_svg(frame, cluster_figure(frame));
+  return figure_svg(frame, cluster_figure(frame, {.follows_links = true}));
 }
 
 std::string logs_svg(const Frame& frame) {
