@@ -85,15 +85,14 @@ void seek_same_place(Run& run, const PlacedActions& actions, const Run& previous
   run.seek_time(time_us);
 }
 
-/// Returns a run like `started` in which the user's actions of `previous` have their places, and says how
+/// Replaces `started` with a run in which the user's actions of `previous` have their places, and says how
 /// that went. Beside a script that would lose something as a list of places, they have their times.
-Result<std::unique_ptr<Run>> with_actions_of(Run& previous, std::unique_ptr<Run> started,
-                                             std::string& notice) {
+Result<void> carry_actions_over(Run& previous, std::unique_ptr<Run>& started, std::string& notice) {
   const Run& fresh = *started;
   if (!has_steps_by(previous.scenario(), StepAuthor::user) &&
       (has_sided_steps(fresh.scenario()) || is_narrated(fresh.scenario(), true))) {
     notice += replay_actions(*started, previous);
-    return started;
+    return {};
   }
   const PlacedActions earlier = place_actions(previous.simulation());
   PlacedActions actions = earlier;
@@ -116,7 +115,8 @@ Result<std::unique_ptr<Run>> with_actions_of(Run& previous, std::unique_ptr<Run>
             : total == 1     ? "Your action has kept its place. "
                              : concat("Your ", total, " actions have kept their places. ");
   seek_same_place(**run, actions, previous, earlier);
-  return run;
+  started = std::move(*run);
+  return {};
 }
 
 /// Returns `run` at the same event and with all its branches, in a scenario that differs only in its names.
@@ -217,8 +217,10 @@ Result<std::string> LabRuns::start_over(RunOptions options, bool replay) {
   }
   auto fresh = Run::create(scenario_for_protocol(scenario, options.protocol), options);
   const bool has_actions = !user_actions(*current()).empty();
-  if (fresh && replay && has_actions) fresh = with_actions_of(*current(), std::move(*fresh), notice);
   if (!fresh) return tl::unexpected<Error>(fresh.error());
+  if (replay && has_actions)
+    if (const Result<void> done = carry_actions_over(*current(), *fresh, notice); !done)
+      return fail(done.error().text);
   if (own_ ? has_user_actions(*own_) : has_actions) notice += "Undo restores the previous run.";
   keep_current((*fresh)->journal());
   set(std::move(*fresh));
@@ -253,8 +255,8 @@ Result<std::string> LabRuns::apply_setup(const std::string& source) {
   if (const bool has_actions = !user_actions(*current()).empty(); has_actions && new_logs) {
     notice += "Started from the new logs, without your earlier actions. Undo restores them.";
   } else if (has_actions) {
-    fresh = with_actions_of(*current(), std::move(*fresh), notice);
-    if (!fresh) return tl::unexpected<Error>(fresh.error());
+    if (const Result<void> done = carry_actions_over(*current(), *fresh, notice); !done)
+      return fail(done.error().text);
     (*fresh)->seek(0);
   }
   replace_with_edited(std::move(*fresh));
