@@ -95,14 +95,19 @@ CutMatrix cuts_between(const Observation& seen, const std::vector<ServerId>& ser
                  to = std::find(servers.begin(), servers.end(), link.to) - servers.begin();
     if (from < servers.size() && to < servers.size() && cuts[from][to] < 2) cuts[to][from] = ++cuts[from][to];
   }
+  if (cuts == CutMatrix{}) return cuts;
+  // No link joins a server and its twin, so nothing holds them together.
+  for (size_t from = 0; from < servers.size(); ++from)
+    for (size_t to = 0; to < servers.size(); ++to)
+      if (from != to && identity_of(servers[from]) == identity_of(servers[to])) cuts[from][to] = 2;
   return cuts;
 }
 
-bool move_to_share(ClusterMemory& memory, ServerId id, ImVec2 share) {
+bool move_to_share(ClusterMemory& memory, ServerId id, ImVec2 share, bool may_cover = false) {
   const Rect& field = memory.layout.field;
   return move_server(memory.layout, id,
                      {field.min.x + share.x * field.width(), field.min.y + share.y * field.height()},
-                     memory.scale, memory.metrics);
+                     memory.scale, memory.metrics, may_cover);
 }
 
 /// Recomputes the layout if the area, the servers, their regions or their links have changed. It does not
@@ -139,7 +144,8 @@ void update_layout(const Frame& frame, const Rect& area, const ClusterStyle& sty
     return;
   }
   memory.layout = lay_out_stage(area, servers, scale(), metrics);
-  for (const auto& [id, share] : memory.dragged) move_to_share(memory, id, share);
+  // One may have taken the place of another that has yet to move.
+  for (const auto& [id, share] : memory.dragged) move_to_share(memory, id, share, true);
 }
 
 /// Returns the layout that lies `share` of the way between two layouts of the same servers.

@@ -494,7 +494,7 @@ StageLayout lay_out_stage(const Rect& area, const std::vector<ServerId>& servers
   return layout;
 }
 
-bool move_server(StageLayout& layout, ServerId id, ImVec2 centre, float scale, const StageMetrics& metrics) {
+bool move_server(StageLayout& layout, ServerId id, ImVec2 centre, float scale, const StageMetrics& metrics, bool may_cover) {
   const NodePlace* found = layout.node(id);
   if (found == nullptr || layout.has_regions) return false;
   NodePlace& moved = layout.nodes[found - layout.nodes.data()];
@@ -506,7 +506,7 @@ bool move_server(StageLayout& layout, ServerId id, ImVec2 centre, float scale, c
             std::max(std::min(by.y, field.max.y - part.max.y), field.min.y - part.min.y)};
   centre = along(moved.centre, by, 1);
   for (const NodePlace& node : layout.nodes)
-    if (node.id != id && distance(node.centre, centre) < 2.4f * layout.radius) return false;
+    if (!may_cover && node.id != id && distance(node.centre, centre) < 2.4f * layout.radius) return false;
   moved.centre = centre;
   moved.facts = {along(moved.facts.min, by, 1), along(moved.facts.max, by, 1)};
   layout.is_rearranged = true;

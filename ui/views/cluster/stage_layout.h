@@ -91,8 +91,8 @@ struct StageMetrics {
 StageLayout lay_out_stage(const Rect& area, const std::vector<ServerId>& servers, float scale, const StageMetrics& metrics = {});
 
 /// Moves a server with its label and links as near to `centre` as the field allows. Returns false, and changes nothing, if it would
-/// cover another server. `scale` and `metrics` are those that the layout was made with.
-bool move_server(StageLayout& layout, ServerId id, ImVec2 centre, float scale, const StageMetrics& metrics);
+/// cover another server without `may_cover`. `scale` and `metrics` are those that the layout was made with.
+bool move_server(StageLayout& layout, ServerId id, ImVec2 centre, float scale, const StageMetrics& metrics, bool may_cover = false);
 
 /// Places the servers of each region in a box. All links between two regions share one line. Returns nothing if
 /// `area` is too small for that.
