@@ -10,7 +10,7 @@
 #include "engine/run/experiment_file.h"
 #include "engine/run/played.h"
 #include "engine/run/run_inputs.h"
-#include "lesson/without_healing.h"
+#include "engine/run/without_healing.h"
 #include "view/lookup.h"
 #include "world/describe_names.h"
 
@@ -66,7 +66,7 @@ std::string timer_to_expire(const Run& run, ServerId id) {
 }
 
 Result<void> perform_on_side(Run& run, Action action, TimeUs at_us) {
-  if (action.kind == ActionKind::partition) action = without_healing(run.observe({1, 1}), action);
+  action = without_healing(&run, action);
   if (action.kind == ActionKind::fire && action.text.empty()) {
     action.text = timer_to_expire(run, action.a);
     const World::Host* host = run.world().host(action.a);

@@ -111,6 +111,26 @@ TEST_CASE(
   CHECK(find_demonstration(lab.app.run()->scenario()) != nullptr);
 }
 
+TEST_CASE("experiment: no edit makes a later partition heal a link") {
+  Experimenter lab;
+  SUBCASE("a cut is inserted") {
+    lab.perform({"propose A z=3"});
+    lab.click_through();
+    lab.perform({"partition A,B|C,D,E"});
+    lab.press_all({"Back", "Back"});
+    lab.perform({"cut C-D"});
+  }
+  SUBCASE("a repair is deleted") {
+    lab.perform({"cut C-D", "heal all", "partition A,B|C,D,E"});
+    lab.press_all({"Experiment", "Action 2", "Delete it"});
+  }
+  Run& run = *lab.app.run();
+  run.seek_time(run.now_us() + 5'000'000);
+  CHECK_FALSE(run.world().link(1, 3).up);
+  CHECK_FALSE(run.world().link(3, 4).up);
+  CHECK(run.world().link(3, 5).up);
+}
+
 TEST_CASE("experiment: the list fits a phone, and Esc closes it") {
   Experimenter lab(390, 844);
   lab.lose_write();

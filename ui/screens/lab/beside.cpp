@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "engine/run/properties/log_conflicts.h"
 #include "engine/run/run.h"
+#include "engine/run/without_healing.h"
 #include "ui/screens/lab/run_stage.h"
 #include "ui/kit/magnified.h"
 #include "ui/kit/widgets.h"
@@ -168,6 +169,8 @@ void BesideLab::hand_on(Context& context, std::vector<Command> commands) {
       action.b = message->to;
       command = cmd::Perform{std::move(action)};
     }
+    if (const auto* perform = command_if<cmd::Perform>(command))
+      command = cmd::Perform{without_healing(context.frame.run, perform->action), perform->joins_previous};
     context.commands.push_back(std::move(command));
   }
 }

@@ -2,7 +2,7 @@
 #include "base/text.h"
 #include "engine/file/setup_edit.h"
 #include "engine/run/run.h"
-#include "lesson/without_healing.h"
+#include "engine/run/without_healing.h"
 #include "ui/kit/draw.h"
 #include "ui/kit/names.h"
 #include "ui/kit/widgets.h"
@@ -129,9 +129,7 @@ void draw_stroke(Context& context, const Rect& area, const StageLayout& layout, 
   using Kind = StrokeMeaning::Kind;
   if (released) {
     if (meaning.kind == Kind::nothing) return;
-    // One server's point of view does not show which links are cut.
-    const Run* run = context.selection.eyes != 0 ? context.frame.run : nullptr;
-    perform(context, without_healing(run != nullptr ? run->observe({1, 1}) : context.frame.observation, action_of(meaning)));
+    perform(context, without_healing(context.frame.run, action_of(meaning)));
     return;
   }
   const bool nothing = meaning.kind == Kind::nothing, up = heals(meaning);

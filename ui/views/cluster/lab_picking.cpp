@@ -1,6 +1,6 @@
 #include "ui/views/cluster/lab_picking.h"
 
-#include "lesson/without_healing.h"
+#include "engine/run/without_healing.h"
 #include "ui/kit/widgets.h"
 #include "view/describe_text.h"
 
@@ -26,7 +26,7 @@ void cancel_pick(Context& context) {
 
 void apply_pick(Context& context) {
   const Observation& seen = context.frame.observation;
-  perform(context, without_healing(seen, context.selection.picker.apply(seen)));
+  perform(context, without_healing(context.frame.run, context.selection.picker.apply(seen)));
 }
 
 bool pick_server(Context& context, ServerId id) {

@@ -5,7 +5,7 @@
 #include <cstdlib>
 
 #include "base/text.h"
-#include "lesson/without_healing.h"
+#include "engine/run/without_healing.h"
 #include "ui/kit/names.h"
 #include "ui/kit/slider.h"
 #include "ui/kit/widgets.h"
@@ -171,7 +171,7 @@ bool draw_sides_card(Context& context, ImVec2 at, bool fresh, InstanceSet& away)
   const std::string words = ready ? words_of(meaning, context.frame.observation.names) : "Select the servers to separate";
   const Rect rect{{foot.min.x, foot.min.y + px(10)}, {foot.max.x, foot.max.y - px(6)}};
   if (button(context, "part sides", rect, ButtonStyle::outline, words, words, nullptr, ready)) {
-    perform(context, without_healing(context.frame.observation, action_of(meaning)));
+    perform(context, without_healing(context.frame.run, action_of(meaning)));
     return false;
   }
   return !card.closes;

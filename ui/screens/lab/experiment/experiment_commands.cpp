@@ -100,6 +100,7 @@ bool edit_with_action(LabModel& lab, LabLoader& loader, const cmd::Perform& comm
     actions = place_actions(run->simulation(), {.insertion = entry});
     position = inserted_position(actions, entry);
     name_messages(actions, position + 1);
+    keep_links_cut(actions);
     return with_script(run->scenario(), actions);
   });
   ExperimentEditor& editor = lab.subjects.experiment();

@@ -108,6 +108,7 @@ Result<Scenario> ExperimentEditor::edited(const Run& run, const cmd::EditExperim
   } else {
     copy_place(track_->place_at(placed.time_us + edit.value), placed.step);
   }
+  if (edit.kind == Kind::remove || edit.kind == Kind::toggle_off) keep_links_cut(actions);
   return with_script(std::move(scenario), actions);
 }
 
@@ -116,11 +117,13 @@ Result<Scenario> ExperimentEditor::with_replacement(const Run& run, const Action
   if (!joins_previous) {
     name_messages(actions_, *replaced_);
     actions_[*replaced_].step.actions.clear();
+    actions_[*replaced_].cut.reset();
   }
   ScenarioStep& step = actions_[*replaced_].step;
   step.actions.push_back(action);
   step.author = StepAuthor::user;
   step.is_off = false;
+  keep_links_cut(actions_);
   has_replaced_ = true;
   journal_.reset();  // The list is no longer that of the run.
   return with_script(run.scenario(), actions_);

@@ -98,6 +98,20 @@ void name_messages(PlacedActions& actions, size_t first) {
       placed.step.actions = std::exchange(placed.portable, {});
 }
 
+void keep_links_cut(PlacedActions& actions) {
+  bool may_be_cut = false;
+  for (PlacedAction& placed : actions) {
+    if (placed.step.actions.empty() || placed.step.is_off) continue;
+    if (may_be_cut && placed.cut) placed.step.actions = {*std::exchange(placed.cut, {})};
+    for (const Action& action : placed.step.actions) {
+      const ActionKind kind = action.kind;
+      if (kind == ActionKind::heal_all) may_be_cut = false;
+      may_be_cut |= kind == ActionKind::cut || kind == ActionKind::isolate || kind == ActionKind::only ||
+                    kind == ActionKind::partition;
+    }
+  }
+}
+
 void adapt_actions(PlacedActions& actions, const WorldConfig& before, const WorldConfig& after) {
   constexpr TimeUs kMaxMessageDelays = 6;
   name_messages(actions, 0);

@@ -36,6 +36,9 @@ size_t remove_actions(PlacedActions& actions, bool (*is_removed)(const PlacedAct
 /// Makes the actions from `first` on name their messages, because an earlier change gives these other
 /// numbers.
 void name_messages(PlacedActions& actions, size_t first);
+/// After an action has been added or removed: turns each partition that has healed no link, but now might,
+/// into its cut.
+void keep_links_cut(PlacedActions& actions);
 /// Prepares the actions for a run with the setup `after`. A delay of a few messages grows with the latency,
 /// and any other with the election timeout. Actions lose the servers that are gone, unless nothing would be
 /// left.

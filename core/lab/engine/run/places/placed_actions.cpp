@@ -7,6 +7,7 @@
 #include "engine/run/places/experiment_script.h"
 #include "engine/run/portable_action.h"
 #include "engine/run/rest_outlook.h"
+#include "engine/run/without_healing.h"
 
 namespace paxoscope {
 namespace {
@@ -127,13 +128,17 @@ class ActionPlacer final : private Recorder {
     const PlaceMoment before = PlaceMoment::of(state_);
     const JournalEntry* entry = next_entry();
     const Director& director = state_.director;
-    std::vector<Action> portable;
+    const Action* due = nullptr;
     if (entry != nullptr && entry->after_event <= before.event) {
-      portable = named_messages(entry->action);
+      due = &entry->action;
       ++user_actions_;
     } else if (director.due_us(before.time_us, state_.progress) >= 0 && !director.due_is_moment()) {
-      portable = named_messages(director.due_action());
+      due = &director.due_action();
     }
+    std::vector<Action> portable = due != nullptr ? named_messages(*due) : std::vector<Action>();
+    std::optional<Action> cut;
+    if (due != nullptr && !heals_within_group(state_.world, *due))
+      cut = cut_between_groups(state_.world, *due);
     const size_t count = actions_.size();
     const std::optional<PlayedEvent> played = simulation_.replay_onwards(state_, *this);
     add_passed_steps(before, before.event);
@@ -146,7 +151,10 @@ class ActionPlacer final : private Recorder {
         add_scripted({acting_step_, acting_step_ == next_.first ? next_.second : 0}, moment);
       else
         add_users(info_.action, moment);
-      actions_.back().portable = std::move(portable);
+      PlacedAction& placed = actions_.back();
+      placed.portable = std::move(portable);
+      if (placed.step.author == StepAuthor::user && placed.action().kind == ActionKind::partition)
+        placed.cut = std::move(cut);
     }
     add_passed_steps(PlaceMoment::of(state_), UINT64_MAX);
     if (actions_.size() != count) rebase();

@@ -20,6 +20,8 @@ struct PlacedAction {
   std::string failure = {};  ///< Why it was not performed. It is empty if it was, or is switched off.
   /// For an action on numbered messages: the same with their names, for a run that numbers them otherwise.
   std::vector<Action> portable = {};
+  /// For a user's partition that has healed no link: the cut that heals none in any run.
+  std::optional<Action> cut = {};
 
   [[nodiscard]] const Action& action() const { return step.actions.front(); }
   [[nodiscard]] bool is_listed() const { return step.author != StepAuthor::setup && !step.actions.empty(); }
