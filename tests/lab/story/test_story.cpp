@@ -98,6 +98,15 @@ TEST_CASE("story: a request that a Multi-Paxos leader proposes again has neither
     CHECK_MESSAGE(line.find("lacks y=2") == std::string::npos, line);
 }
 
+TEST_CASE("story: an action on several links is about the server that they share") {
+  for (const auto& [action, servers] :
+       {std::pair{"cut B>A,C>A,D>A", server_bit(1)}, std::pair{"cut A-C,B-D", ServerSet{0}}}) {
+    StoryReader reader = settled_cluster("raft");
+    REQUIRE(reader.try_action(action));
+    CHECK(reader.current()->find(Stage::action)->servers == servers);
+  }
+}
+
 TEST_CASE("story: one-way links are counted as such") {
   check_tells(scripted_story("raft", 1, {{400, "cut B>A,C>A"}}), {"2 one-way links are cut."});
   check_tells(scripted_story("raft", 1, {{400, "cut A-B,C>A"}}), {"1 link and 1 one-way link are cut."});

@@ -10,6 +10,13 @@
 namespace paxoscope {
 namespace {
 
+/// Of several links, returns the end that they all share, if there is one.
+ServerSet server_acted_on(const Action& action) {
+  ServerSet shared = server_bit(action.a) | (action.more.empty() ? 0 : server_bit(action.b));
+  for (const LinkEnds& link : action.more) shared &= server_bit(link.a) | server_bit(link.b);
+  return shared;
+}
+
 auto role_facts(const ServerFacts& server) {
   return std::tie(server.is_running, server.facts.promised, server.facts.leads, server.facts.runs,
                   server.facts.standing, server.aims.follows, server.aims.stands, server.aims.suspects,
@@ -139,7 +146,7 @@ bool MilestoneFinder::advance(Milestones& found, LogChanges& logs) {
     };
     found.push_back({.stage = Stage::action,
                      .other = std::any_of(servers_.begin(), servers_.end(), leads) ? leader.owner : 0,
-                     .servers = step->action ? server_bit(step->action->a) : 0,
+                     .servers = step->action ? server_acted_on(*step->action) : 0,
                      .detail = ActionDetail{step->action, step->is_scripted}});
     update_pace();
   }
