@@ -169,8 +169,16 @@ void draw_link(const Context& context, const StageLayout& layout, const LinkPlac
   const bool busy = style.links <= ClusterStyle::Links::faint,
              bold = style.links == ClusterStyle::Links::bold;
   const float weight = busy ? 1 : std::max(1.0f, layout.radius / px(bold ? 24 : 30));
-  if (pair.cut() && layout.is_shaped && !lit)
-    return dashed_line(list, place.from, place.to, with_alpha(ink.danger, kFadedAlpha), line_width(1), px(3), px(6));
+  if (pair.cut() && layout.is_shaped) {
+    const auto draw = [&](ImVec2 from, ImVec2 to) {
+      dashed_line(list, from, to, with_alpha(ink.danger, lit ? 1 : kFadedAlpha), line_width(1), px(3), px(6));
+    };
+    // A link that passes beside other servers still leads to its own.
+    for (const auto& [id, end] : {std::pair{place.a, place.from}, std::pair{place.b, place.to}})
+      if (const ImVec2 centre = layout.node(id)->centre; distance(centre, end) > 1.6f * layout.radius)
+        draw(end, along(centre, direction(centre, end), 1.2f * layout.radius));
+    if (!lit) return draw(place.from, place.to);
+  }
   if (pair.cut())
     return cut_line(list, place.from, place.to, share, weight * (lit ? 1.3f : 1),
                     lit    ? 1.0f

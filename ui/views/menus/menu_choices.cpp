@@ -203,7 +203,7 @@ Choices fault_choices(const Observation& observation) {
   choices[first_byzantine].entry.separator_above = true;
   choices.push_back(page_row("Partition\xe2\x80\xa6", Page::sides));
   separate(choices);
-  choices.push_back(page_row("Bridge, star or chain…", Page::shapes));
+  choices.push_back(page_row("Bridge, star and other shapes…", Page::shapes));
   choices.push_back(page_row("Cut a link in one direction…", Page::one_way));
   choices.push_back(page_row("Make a link flap…", Page::flap));
   choices.push_back(page_row("Latency, loss and duplication…", Page::network, "L"));
