@@ -99,6 +99,7 @@ int exam(const ExamArguments& arguments);
 struct TableArguments {
   std::string scenario;  ///< A file, a built-in scenario or a link. Empty: the nine scripts of failing links.
   bool has_seeds = false;  ///< `seeds` was given, and so replaces the default of a scenario or of the atlas.
+  std::optional<std::string> vary;  ///< "election_timeout=25ms,50ms"
   bool atlas = false;
   bool csv = false;
   std::string protocol;  ///< empty: all that replicate a log

@@ -166,7 +166,7 @@ int table(const TableArguments& arguments) {
   if (!arguments.protocol.empty() && find_protocol(arguments.protocol) == nullptr)
     return bad_input("--protocol: unknown protocol " + quote(arguments.protocol) + "; choose one of " + protocol_list());
   if (arguments.atlas) return print_atlas(arguments);
-  if (!arguments.scenario.empty()) return sweep_scenario(arguments);
+  if (!arguments.scenario.empty()) return arguments.vary ? vary_scenario(arguments) : sweep_scenario(arguments);
   const std::vector<TableRow> rows = table_rows(arguments.protocol);
   if (rows.empty()) bad_input("warning: the table covers only protocols that replicate a log on disk and need only a majority, so it has no rows for " + quote(arguments.protocol));
   const auto range = shard_range(arguments.shard, rows.size());

@@ -192,12 +192,18 @@ const char* why_voters_differ(const ProtocolInfo& protocol, const WorldConfig& w
   return has_spares && !protocol.traits.reconfigures ? "spare servers would vote" : nullptr;
 }
 
-Result<SweepPlan> plan_sweep(const Simulation& simulation, std::string_view wanted) {
+Result<SweepPlan> plan_sweep(const Simulation& simulation, std::string_view wanted,
+                             const Variation* variation) {
   RunDigest digest = digest_of(simulation);
   Scenario scenario;
   scenario.title = "Experiment";
   WorldConfig& world = scenario.world = simulation.scenario().world;
   world.roles = {};
+  if (variation != nullptr) {
+    if (const Result<void> varied = apply_variation(*variation, world, digest.actions); !varied)
+      return fail(concat("This run cannot be varied so: ", varied.error().text, "."));
+    digest.has_workload &= !variation->needs_standard_clients();
+  }
   if (!has_initial_state(world)) {
     if (contains(first_members(world), digest.leader)) world.first_leader = digest.leader;
     if (world.first_leader == 0) world.first_leader = first_of(first_members(world));

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "analysis/sweep/variation.h"
 #include "engine/run/simulation.h"
 
 namespace paxoscope {
@@ -29,8 +30,9 @@ const char* why_voters_differ(const ProtocolInfo& protocol, const WorldConfig& w
 /// Takes the actions of the script and of the user, including those after the current event. Adds clients and
 /// jitter if there are none, lets the first leader settle before the first action, and leaves time for
 /// recovery after the last. A protocol that would count other voters is left out, unless the run uses it or
-/// its ID is `wanted`.
-Result<SweepPlan> plan_sweep(const Simulation& simulation, std::string_view wanted = {});
+/// its ID is `wanted`. With a variation, the same server leads first, and the actions keep their places.
+Result<SweepPlan> plan_sweep(const Simulation& simulation, std::string_view wanted = {},
+                             const Variation* variation = nullptr);
 
 /// Returns "#experiment/SEEDS/LENGTH/TEXT".
 std::string sweep_link(const SweepPlan& plan);

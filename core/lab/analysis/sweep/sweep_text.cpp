@@ -175,25 +175,29 @@ std::string leader_changes_text(const SweepRow& row) {
   return changes.min == changes.max ? concat(changes.min) : concat(changes.min, "–", changes.max);
 }
 
+std::string sweep_csv_header() {
+  return "protocol,worst_outcome,worst_seed,recovers,unstable,stuck,unsafe,min_downtime_ms,median_downtime_"
+         "ms,"
+         "max_downtime_ms,min_leader_changes,max_leader_changes\n";
+}
+
+std::string sweep_csv_line(const SweepRow& row) {
+  const char* protocol = row.protocol->info().id;
+  if (!row.is_ranked())
+    return concat(protocol, ",", kIncompleteOutcomeId, ",", row.example().seed, ",0,0,0,0,,,,,\n");
+  std::string line = concat(protocol, ",", run_outcome_id(row.worst().outcome), ",", row.worst().seed);
+  for (size_t outcome = 0; outcome < kRunOutcomeCount; ++outcome)
+    line += concat(",", row.count(static_cast<RunOutcome>(outcome)));
+  for (const SeedResult* run : {&row.runs.front(), &row.median(), &row.runs.back()})
+    line += concat(",", run->outcome < RunOutcome::stuck ? action_text::decimal(run->downtime_us, 1000, 3)
+                                                         : downtime_text(*run));
+  const MetricSpread changes = row.leader_changes();
+  return concat(line, ",", changes.min, ",", changes.max, "\n");
+}
+
 std::string sweep_csv(std::span<const SweepRow> rows) {
-  std::string csv =
-      "protocol,worst_outcome,worst_seed,recovers,unstable,stuck,unsafe,min_downtime_ms,median_downtime_ms,"
-      "max_downtime_ms,min_leader_changes,max_leader_changes\n";
-  for (const SweepRow& row : rows) {
-    if (!row.is_ranked()) {
-      csv += concat(row.protocol->info().id, ",", kIncompleteOutcomeId, ",", row.example().seed,
-                    ",0,0,0,0,,,,,\n");
-      continue;
-    }
-    csv += concat(row.protocol->info().id, ",", run_outcome_id(row.worst().outcome), ",", row.worst().seed);
-    for (size_t outcome = 0; outcome < kRunOutcomeCount; ++outcome)
-      csv += concat(",", row.count(static_cast<RunOutcome>(outcome)));
-    for (const SeedResult* run : {&row.runs.front(), &row.median(), &row.runs.back()})
-      csv += concat(",", run->outcome < RunOutcome::stuck ? action_text::decimal(run->downtime_us, 1000, 3)
-                                                          : downtime_text(*run));
-    const MetricSpread changes = row.leader_changes();
-    csv += concat(",", changes.min, ",", changes.max, "\n");
-  }
+  std::string csv = sweep_csv_header();
+  for (const SweepRow& row : rows) csv += sweep_csv_line(row);
   return csv;
 }
 

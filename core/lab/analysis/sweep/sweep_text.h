@@ -34,6 +34,9 @@ std::string incomplete_text(const SweepRow& row);
 std::string downtime_text(const SeedResult& run);
 /// Returns "1" or "1–8".
 std::string leader_changes_text(const SweepRow& row);
+/// These two return a line of sweep_csv(), with its line break.
+std::string sweep_csv_header();
+std::string sweep_csv_line(const SweepRow& row);
 /// Returns one line for each protocol, under a header.
 std::string sweep_csv(std::span<const SweepRow> rows);
 

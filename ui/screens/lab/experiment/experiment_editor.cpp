@@ -8,21 +8,6 @@
 #include "engine/run/places/place_text.h"
 
 namespace paxoscope::ui {
-namespace {
-
-void scale_setting(WorldConfig& world, const cmd::EditExperiment& edit) {
-  const auto scale = [&](TimeUs& time_us) { time_us = time_us * edit.value / 100; };
-  if (edit.kind == cmd::EditExperiment::Kind::scale_latency) {
-    scale(world.latency.min_us);
-    scale(world.latency.max_us);
-    return;
-  }
-  scale(world.election_timeout_us);
-  scale(world.heartbeat_us);
-  for (ServerSettings& server : world.server_settings) scale(server.election_timeout_us);
-}
-
-}  // namespace
 
 void ExperimentEditor::open(std::optional<uint64_t> event) {
   is_open_ = true;
@@ -90,7 +75,11 @@ Result<Scenario> ExperimentEditor::edited(const Run& run, const cmd::EditExperim
   Scenario scenario = run.scenario();
   PlacedActions actions = actions_;
   if (edit.kind == Kind::scale_timeout || edit.kind == Kind::scale_latency) {
-    scale_setting(scenario.world, edit);
+    WorldConfig& world = scenario.world;
+    if (edit.kind == Kind::scale_timeout)
+      set_election_timeout(world, world.election_timeout_us * edit.value / 100);
+    else
+      set_usual_latency(world, usual_latency_us(world) * edit.value / 100);
     adapt_actions(actions, run.scenario().world, scenario.world);
     return with_script(std::move(scenario), actions);
   }

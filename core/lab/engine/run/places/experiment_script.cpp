@@ -13,10 +13,6 @@ bool follows_previous(const ScenarioStep& step) {
   return step.when.kind == ConditionKind::none && step.at_us < 0;
 }
 
-TimeUs usual_latency_us(const WorldConfig& world) {
-  return std::max<TimeUs>((world.latency.min_us + world.latency.max_us) / 2, 1);
-}
-
 }  // namespace
 
 bool sets_stage(const Scenario& scenario, size_t position) {
@@ -110,6 +106,23 @@ void keep_links_cut(PlacedActions& actions) {
                     kind == ActionKind::partition;
     }
   }
+}
+
+TimeUs usual_latency_us(const WorldConfig& world) {
+  return std::max<TimeUs>((world.latency.min_us + world.latency.max_us) / 2, 1);
+}
+
+void set_usual_latency(WorldConfig& world, TimeUs latency_us) {
+  const TimeUs spread_us = std::min(
+      (world.latency.max_us - world.latency.min_us) / 2 * latency_us / usual_latency_us(world), latency_us);
+  world.latency = {latency_us - spread_us, latency_us + spread_us};
+}
+
+void set_election_timeout(WorldConfig& world, TimeUs timeout_us) {
+  const TimeUs before_us = std::exchange(world.election_timeout_us, timeout_us);
+  world.heartbeat_us = world.heartbeat_us * timeout_us / before_us;
+  for (ServerSettings& server : world.server_settings)
+    server.election_timeout_us = server.election_timeout_us * timeout_us / before_us;
 }
 
 void adapt_actions(PlacedActions& actions, const WorldConfig& before, const WorldConfig& after) {

@@ -39,6 +39,12 @@ void name_messages(PlacedActions& actions, size_t first);
 /// After an action has been added or removed: turns each partition that has healed no link, but now might,
 /// into its cut.
 void keep_links_cut(PlacedActions& actions);
+/// Returns the middle of the range of latencies, but at least 1.
+TimeUs usual_latency_us(const WorldConfig& world);
+/// The range of latencies changes in proportion.
+void set_usual_latency(WorldConfig& world, TimeUs latency_us);
+/// The heartbeat interval and the servers' own timeouts change in proportion.
+void set_election_timeout(WorldConfig& world, TimeUs timeout_us);
 /// Prepares the actions for a run with the setup `after`. A delay of a few messages grows with the latency,
 /// and any other with the election timeout. Actions lose the servers that are gone, unless nothing would be
 /// left.

@@ -1,0 +1,176 @@
+#include "analysis/sweep/variation.h"
+
+#include <algorithm>
+#include <iterator>
+#include <optional>
+#include <set>
+
+#include "base/quantity.h"
+#include "base/text.h"
+#include "base/words.h"
+#include "engine/file/setup_edit.h"
+#include "engine/run/places/experiment_script.h"
+#include "world/action_text.h"
+
+namespace paxoscope {
+namespace {
+
+struct VariedSetting {
+  std::string_view name;
+  const char* column_suffix;
+  int64_t column_unit;
+};
+/// By Variation::Setting.
+constexpr VariedSetting kVariedSettings[] = {{"election_timeout", "_ms", 1000},
+                                             {"latency", "_ms", 1000},
+                                             {"loss", "_percent", 10},
+                                             {"servers", "", 1},
+                                             {"action", "_ms", 1000}};
+constexpr TimeUs kMaxVariedTimeUs = 60'000'000;
+
+const VariedSetting& varied_setting(const Variation& variation) {
+  return kVariedSettings[static_cast<size_t>(variation.setting)];
+}
+
+std::optional<Variation> parse_varied_setting(std::string_view name) {
+  for (size_t i = 0; i < std::size(kVariedSettings); ++i) {
+    const auto setting = static_cast<Variation::Setting>(i);
+    if (setting != Variation::Setting::action && name == kVariedSettings[i].name) return Variation{setting};
+    if (setting != Variation::Setting::action || !name.starts_with(kVariedSettings[i].name)) continue;
+    if (const auto number = read_number(name.substr(kVariedSettings[i].name.size()), UINT32_MAX))
+      return Variation{.setting = setting, .action = static_cast<size_t>(*number)};
+  }
+  return std::nullopt;
+}
+
+Result<int64_t> parse_varied_value(Variation::Setting setting, std::string_view text) {
+  if (setting == Variation::Setting::loss) return parse_permille(text);
+  if (setting == Variation::Setting::servers) {
+    const uint64_t count = read_number(text, kMaxServers).value_or(0);
+    if (count == 0) return fail(concat(quote(text), " is not a number of servers from 1 to ", kMaxServers));
+    return static_cast<int64_t>(count);
+  }
+  Result<TimeUs> time_us = parse_duration(text);
+  if (time_us && *time_us > kMaxVariedTimeUs) return fail(concat(quote(text), " is longer than a minute"));
+  if (time_us && *time_us == 0 && setting != Variation::Setting::action)
+    return fail(concat(quote(text), " must be longer than 0"));
+  return time_us;
+}
+
+/// Makes the actions' times since the first one as much longer as `after_us` is than `before_us`.
+void stretch_times(PlacedActions& actions, TimeUs before_us, TimeUs after_us) {
+  for (PlacedAction& placed : actions)
+    if (const TimeUs first_us = actions.front().time_us; after_us > before_us && placed.time_us > first_us)
+      placed.time_us = first_us + (placed.time_us - first_us) * after_us / before_us;
+}
+
+Result<void> vary_action_time(const Variation& variation, PlacedActions& actions) {
+  if (variation.action == 1) return fail("the first action has no earlier one to be timed from");
+  if (variation.action == 0 || variation.action > actions.size())
+    return fail(concat("the experiment has ", quantity(actions.size(), "action")));
+  const size_t position = variation.action - 1;
+  const TimeUs moved_us = actions[position - 1].time_us + variation.value - actions[position].time_us;
+  copy_place({}, actions[position].step);
+  actions[position].step.after_us = variation.value;
+  for (size_t later = position; later < actions.size(); ++later) {
+    PlacedAction& placed = actions[later];
+    placed.time_us += moved_us;
+    if (placed.step.at_us >= 0) placed.step.at_us += moved_us;
+  }
+  return {};
+}
+
+Result<void> vary_servers(uint32_t count, WorldConfig& world, const PlacedActions& actions) {
+  if (first_members(world) != set_of(world.servers)) return fail("the cluster has spare servers");
+  if (world.read_quorum != 0 || world.write_quorum != 0) return fail("the cluster has its own quorum sizes");
+  const auto is_partition = [](const PlacedAction& one) {
+    return one.action().kind == ActionKind::partition;
+  };
+  if (count > world.servers.size() && std::any_of(actions.begin(), actions.end(), is_partition))
+    return fail("a partition does not say on which side the added servers are");
+  set_cluster_size(world, count, 0);
+  return {};
+}
+
+}  // namespace
+
+Result<std::vector<Variation>> parse_variations(std::string_view text) {
+  const std::string_view name = trim_spaces(take_until(text, '='));
+  std::optional<Variation> variation = parse_varied_setting(name);
+  if (!variation)
+    return fail(concat(quote(name),
+                       " is not election_timeout, latency, loss, servers, or an action such as action2"));
+  if (trim_spaces(text).empty())
+    return fail(concat("list the values after ", name, "=, with commas between"));
+  std::set<int64_t> values;
+  while (!text.empty()) {
+    const Result<int64_t> value = parse_varied_value(variation->setting, trim_spaces(take_until(text, ',')));
+    if (!value) return fail(value.error().text);
+    values.insert(*value);
+    if (values.size() > kMaxVariations) return fail(concat("give at most ", kMaxVariations, " values"));
+  }
+  std::vector<Variation> variations;
+  for (const int64_t value : values) {
+    variation->value = value;
+    variations.push_back(*variation);
+  }
+  return variations;
+}
+
+std::string variation_name(const Variation& variation) {
+  return concat(varied_setting(variation).name,
+                variation.setting == Variation::Setting::action ? concat(variation.action) : "");
+}
+
+std::string variation_value_text(const Variation& variation) {
+  if (variation.setting == Variation::Setting::servers) return variation_cell(variation);
+  return variation.setting == Variation::Setting::loss ? variation_cell(variation) + "%"
+                                                       : action_text::duration_text(variation.value);
+}
+
+std::string variation_column(const Variation& variation) {
+  return variation_name(variation) + varied_setting(variation).column_suffix;
+}
+
+std::string variation_cell(const Variation& variation) {
+  return action_text::decimal(variation.value, varied_setting(variation).column_unit, 3);
+}
+
+Result<void> apply_variation(const Variation& variation, WorldConfig& world, PlacedActions& actions) {
+  const WorldConfig before = world;
+  switch (variation.setting) {
+    case Variation::Setting::election_timeout:
+      set_election_timeout(world, variation.value);
+      stretch_times(actions, before.election_timeout_us, variation.value);
+      break;
+    case Variation::Setting::latency:
+      if (!world.regions.empty()) return fail("the regions have their own latencies");
+      set_usual_latency(world, variation.value);
+      stretch_times(actions, usual_latency_us(before), variation.value);
+      break;
+    case Variation::Setting::loss:
+      world.loss_permille = static_cast<uint32_t>(variation.value);
+      break;
+    case Variation::Setting::servers:
+      if (Result<void> done = vary_servers(static_cast<uint32_t>(variation.value), world, actions); !done)
+        return done;
+      break;
+    case Variation::Setting::action:
+      return vary_action_time(variation, actions);
+  }
+  adapt_actions(actions, before, world);
+  return {};
+}
+
+Scenario with_phase_of_seed(Scenario scenario, uint64_t seed) {
+  // Steps of the golden ratio spread any consecutive seeds evenly over the round.
+  constexpr uint64_t kPhases = 1000, kStep = 619;
+  const auto phase = static_cast<TimeUs>(seed % kPhases * kStep % kPhases);
+  const TimeUs shift_us = scenario.world.election_timeout_us * phase / TimeUs{kPhases};
+  for (ScenarioStep& step : scenario.steps)
+    if (step.at_us >= 0) step.at_us += shift_us;
+  scenario.edited_source.clear();
+  return scenario;
+}
+
+}  // namespace paxoscope

@@ -1,0 +1,94 @@
+// Varying one setting of a sweep.
+#include <doctest/doctest.h>
+
+#include <set>
+#include <string>
+
+#include "analysis/sweep/seed_run.h"
+#include "analysis/sweep/sweep_plan.h"
+#include "base/text.h"
+#include "engine/file/writer.h"
+#include "engine/run/run_inputs.h"
+#include "protocols.h"
+#include "tests/required.h"
+
+namespace paxoscope::test_variation {
+
+constexpr char kTwoCrashes[] =
+    "[[step]]\nat = '1s'\ndo = 'crash C'\n"
+    "[[step]]\nwhen = 'campaign'\nthen = '4ms'\ndo = 'crash A'\nby = 'user'\n"
+    "[[step]]\nat = '3s'\ndo = 'restart C'\n";
+
+/// Plans five servers, of which C leads.
+Result<SweepPlan> varied(const char* vary, const char* steps = kTwoCrashes) {
+  const auto run = required(start_run(
+      concat("title = 'T'\nduration = '4s'\n[cluster]\nservers = 5\nfirst_leader = 'C'\n", steps), {}));
+  return plan_sweep(run->simulation(), {}, &required(parse_variations(vary)).front());
+}
+
+TEST_CASE("variation: values are sorted, and bad ones are named") {
+  std::string read;
+  for (const Variation& one : required(parse_variations("action2 = 1.5s, 0ms,20ms,0.02s")))
+    read += concat(variation_column(one), " ", variation_cell(one), " ", variation_value_text(one), ";");
+  CHECK(read == "action2_ms 0 0us;action2_ms 20 20ms;action2_ms 1500 1.5s;");
+  std::string many = "latency=1ms";
+  for (size_t i = 1; i <= kMaxVariations; ++i) many += concat(",", i, "s");
+  const char* const refused[][2] = {{"timeout=1ms", "'timeout'"},   {"action=1ms", "'action'"},
+                                    {"loss", "list the values"},    {"loss=5", "percentage"},
+                                    {"latency=0ms", "longer than"}, {"latency=2min", "a minute"},
+                                    {"servers=3,17", "'17'"},       {many.c_str(), "at most 50"}};
+  for (const auto& [text, cause] : refused) {
+    const auto variations = parse_variations(text);
+    REQUIRE_FALSE(variations);
+    CHECK_MESSAGE(variations.error().text.find(cause) != std::string::npos, variations.error().text);
+  }
+}
+
+TEST_CASE("variation: each setting changes, and the actions keep their places") {
+  for (const char* vary :
+       {"election_timeout=50ms", "election_timeout=1s", "latency=2ms", "loss=1%", "servers=7"}) {
+    CAPTURE(std::string(vary));
+    const Scenario scenario = required(varied(vary)).scenario;
+    CHECK(scenario.world.first_leader == 3);
+    CHECK(scenario.steps.at(1).when.kind == ConditionKind::campaign);
+    CHECK(play_seed(*find_protocol("raft"), with_phase_of_seed(scenario, 1), 1).refused_actions == 0);
+  }
+  const Scenario faster = required(varied("latency=5ms")).scenario;
+  CHECK(faster.world.latency.min_us == 4'000);
+  CHECK(faster.world.latency.max_us == 6'000);
+  CHECK(faster.steps.at(1).then_us == 2'000);
+  CHECK(required(varied("election_timeout=50ms")).scenario.world.election_timeout_us == 50'000);
+  CHECK(required(varied("loss=2.5%")).scenario.world.loss_permille == 25);
+  CHECK(required(varied("servers=7")).scenario.world.clients.size() == 7);
+
+  const Scenario late = required(varied("action2=5s")).scenario;
+  CHECK(late.steps.at(1).after_us == 5'000'000);
+  CHECK(late.steps.at(2).at_us > late.steps.at(0).at_us + 6'000'000);
+  CHECK(play_seed(*find_protocol("raft"), late, 1).refused_actions == 0);
+}
+
+TEST_CASE("variation: a change that would mean another experiment is refused") {
+  CHECK_FALSE(varied("action1=5ms"));
+  CHECK_FALSE(varied("action4=5ms"));
+  const char* partition = "[[step]]\nat = '1s'\ndo = 'partition A,C|B,D,E'\n";
+  CHECK(varied("servers=3", partition));
+  CHECK_FALSE(varied("servers=7", partition));
+}
+
+TEST_CASE("variation: the seeds cover a heartbeat round, and each can be opened as a run") {
+  const Scenario scenario = required(varied("election_timeout=50ms")).scenario;
+  std::set<TimeUs> tenths;
+  for (uint64_t seed = 1; seed <= kDefaultSweepSeeds; ++seed)
+    tenths.insert((with_phase_of_seed(scenario, seed).steps[0].at_us - scenario.steps[0].at_us) / 5'000);
+  CHECK(tenths == std::set<TimeUs>{0, 1, 2, 3, 4, 5, 6, 7, 8, 9});
+
+  const Scenario shifted = with_phase_of_seed(scenario, 4);
+  const SeedResult result = play_seed(*find_protocol("raft"), shifted, 4);
+  const auto run = required(
+      Run::create(required(load_scenario(required(write_scenario(shifted)), "test")), {"raft", 4, {}}));
+  run->seek(UINT64_MAX);
+  CHECK(run->event() == result.last_event);
+  CHECK(run->simulation().state().downtime.downtime_us(shifted.duration_us) == result.downtime_us);
+}
+
+}  // namespace paxoscope::test_variation
