@@ -7,7 +7,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "engine/run/places/placed_actions.h"
+#include "engine/run/placed_actions.h"
 #include "ui/app/authoring.h"
 #include "ui/app/navigator.h"
 #include "ui/app/run_opener.h"

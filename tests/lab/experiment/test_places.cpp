@@ -16,7 +16,7 @@
 #include "engine/link/link.h"
 #include "engine/run/experiment_file.h"
 #include "engine/run/journal_text.h"
-#include "engine/run/places/place_text.h"
+#include "engine/run/place_text.h"
 #include "scenarios/builtin.h"
 #include "tests/effort.h"
 #include "tests/lab/fixture.h"

@@ -10,7 +10,7 @@
 
 #include "analysis/experiment/action_track.h"
 #include "engine/link/link.h"
-#include "engine/run/places/experiment_script.h"
+#include "engine/run/experiment_script.h"
 #include "tests/files.h"
 #include "tests/required.h"
 #include "tests/ui/shown.h"

@@ -2,7 +2,7 @@
 
 #include "base/text.h"
 #include "engine/link/link.h"
-#include "engine/run/places/place_text.h"
+#include "engine/run/place_text.h"
 #include "ui/views/common/server_following.h"
 #include "ui/views/log_column/log_area.h"
 #include "ui/views/tools/script/steps.h"

@@ -12,7 +12,7 @@
 #include "engine/file/warnings.h"
 #include "engine/run/comparable_scenario.h"
 #include "engine/run/experiment_file.h"
-#include "engine/run/places/place_text.h"
+#include "engine/run/place_text.h"
 #include "protocols.h"
 #include "scenarios/builtin.h"
 #include "ui/kit/view.h"

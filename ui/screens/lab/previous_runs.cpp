@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "engine/run/places/experiment_script.h"
+#include "engine/run/experiment_script.h"
 
 namespace paxoscope::ui {
 

@@ -7,7 +7,7 @@
 #include "analysis/story/cluster_standing.h"
 #include "analysis/story/told_story.h"
 #include "base/text.h"
-#include "engine/run/places/place_text.h"
+#include "engine/run/place_text.h"
 #include "ui/screens/player/story_column.h"
 
 namespace paxoscope::ui {

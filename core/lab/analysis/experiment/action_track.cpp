@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "analysis/story/step_text.h"
-#include "engine/run/places/experiment_script.h"
+#include "engine/run/experiment_script.h"
 
 namespace paxoscope {
 

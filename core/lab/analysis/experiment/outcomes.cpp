@@ -5,8 +5,8 @@
 
 #include "analysis/story/cluster_standing.h"
 #include "base/text.h"
-#include "engine/run/places/experiment_script.h"
-#include "engine/run/places/place_text.h"
+#include "engine/run/experiment_script.h"
+#include "engine/run/place_text.h"
 
 namespace paxoscope {
 namespace {

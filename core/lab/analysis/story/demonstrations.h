@@ -5,7 +5,7 @@
 #include <span>
 #include <string>
 
-#include "engine/run/places/experiment_script.h"
+#include "engine/run/experiment_script.h"
 #include "engine/run/run.h"
 #include "replica/subjects.h"
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "analysis/availability/run_ending.h"
-#include "engine/run/places/place_text.h"
+#include "engine/run/place_text.h"
 #include "engine/run/properties/scores.h"
 #include "engine/run/simulation.h"
 

@@ -9,7 +9,7 @@
 #include "engine/file/writer.h"
 #include "engine/link/url_text.h"
 #include "engine/run/byzantine_sentences.h"
-#include "engine/run/places/experiment_script.h"
+#include "engine/run/experiment_script.h"
 #include "kinds/kinds.h"
 #include "protocols.h"
 #include "world/placement.h"

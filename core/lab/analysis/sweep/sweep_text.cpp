@@ -5,7 +5,7 @@
 #include "base/quantity.h"
 #include "base/text.h"
 #include "base/words.h"
-#include "engine/run/places/place_text.h"
+#include "engine/run/place_text.h"
 #include "protocols.h"
 #include "view/describe_text.h"
 #include "world/action_text.h"

@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "base/words.h"
 #include "engine/file/setup_edit.h"
-#include "engine/run/places/experiment_script.h"
+#include "engine/run/experiment_script.h"
 #include "world/action_text.h"
 
 namespace paxoscope {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/run/places/placed_actions.h"
+#include "engine/run/placed_actions.h"
 
 namespace paxoscope {
 

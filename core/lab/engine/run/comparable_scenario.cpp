@@ -5,7 +5,7 @@
 
 #include "engine/file/setup_edit.h"
 #include "engine/file/writer.h"
-#include "engine/run/places/experiment_script.h"
+#include "engine/run/experiment_script.h"
 
 namespace paxoscope {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "engine/run/places/experiment_script.h"
+#include "engine/run/experiment_script.h"
 #include "engine/run/run.h"
 
 namespace paxoscope {

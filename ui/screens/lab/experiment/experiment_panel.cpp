@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "engine/run/places/place_text.h"
+#include "engine/run/place_text.h"
 #include "trace/text_pool.h"
 #include "ui/kit/scroll_column.h"
 #include "view/describe_text.h"

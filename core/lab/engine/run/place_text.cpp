@@ -1,4 +1,4 @@
-#include "engine/run/places/place_text.h"
+#include "engine/run/place_text.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 
 #include <span>
 
-#include "engine/run/places/placed_actions.h"
+#include "engine/run/placed_actions.h"
 
 namespace paxoscope {
 

@@ -1,4 +1,4 @@
-#include "engine/run/places/experiment_script.h"
+#include "engine/run/experiment_script.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,10 +1,10 @@
-#include "engine/run/places/placed_actions.h"
+#include "engine/run/placed_actions.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "base/text.h"
-#include "engine/run/places/experiment_script.h"
+#include "engine/run/experiment_script.h"
 #include "engine/run/portable_action.h"
 #include "engine/run/rest_outlook.h"
 #include "engine/run/without_healing.h"
