@@ -66,7 +66,7 @@ std::string outcome_list(const Run& run) {
   const Story story = story_of(run);
   const Phrases phrases = phrases_of(run.simulation());
   std::string list;
-  for (const Outcome& outcome : outcomes_of(story))
+  for (const StoryOutcome& outcome : outcomes_of(story))
     append_item(list, "; ", outcome_subject(outcome, phrases), ": ", outcome_text(outcome, phrases));
   return list;
 }

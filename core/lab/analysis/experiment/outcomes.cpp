@@ -48,10 +48,10 @@ class OutcomeFinder {
   }
 
  private:
-  using Topic = Outcome::Topic;
-  using Answer = Outcome::Answer;
+  using Topic = StoryOutcome::Topic;
+  using Answer = StoryOutcome::Answer;
 
-  void add(Outcome outcome) {
+  void add(StoryOutcome outcome) {
     while (find_outcome(outcomes_, outcome) != nullptr) ++outcome.ordinal;
     outcomes_.push_back(std::move(outcome));
   }
@@ -62,8 +62,8 @@ class OutcomeFinder {
     const bool waits = std::any_of(
         standing_.waiting.begin(), standing_.waiting.end(),
         [&](const WaitingEntry& one) { return one.name.request == name.request && !one.is_displaced; });
-    Outcome entry{.command = name.label, .answer = waits ? Answer::open : Answer::no};
-    Outcome future{
+    StoryOutcome entry{.command = name.label, .answer = waits ? Answer::open : Answer::no};
+    StoryOutcome future{
         .topic = Topic::future, .command = name.label, .servers = server_bit(later.front().server)};
     for (const Milestone& milestone : later) {
       if (milestone.entry().request != name.request) continue;
@@ -87,7 +87,7 @@ class OutcomeFinder {
 
   /// `later` begins with the action.
   void add_change(std::span<const Milestone> later) {
-    Outcome change{.topic = Topic::change, .servers = later.front().action()->groups.front()};
+    StoryOutcome change{.topic = Topic::change, .servers = later.front().action()->groups.front()};
     for (const Milestone& milestone : later) {
       if (milestone.servers != change.servers) continue;
       // Where a stop-sign seals a log, a configuration begins only once that is decided.
@@ -137,33 +137,33 @@ Outcomes outcomes_of(const Story& story) {
   return OutcomeFinder(story).find();
 }
 
-const Outcome* find_outcome(const Outcomes& outcomes, const Outcome& wanted) {
+const StoryOutcome* find_outcome(const Outcomes& outcomes, const StoryOutcome& wanted) {
   const auto found = std::find_if(outcomes.begin(), outcomes.end(),
-                                  [&](const Outcome& one) { return one.is_about_same(wanted); });
+                                  [&](const StoryOutcome& one) { return one.is_about_same(wanted); });
   return found != outcomes.end() ? &*found : nullptr;
 }
 
-std::string outcome_subject(const Outcome& outcome, const Phrases& phrases) {
+std::string outcome_subject(const StoryOutcome& outcome, const Phrases& phrases) {
   const std::string again = outcome.ordinal == 0 ? "" : concat(" (number ", outcome.ordinal + 1, ")");
   switch (outcome.topic) {
-    case Outcome::Topic::safety:
+    case StoryOutcome::Topic::safety:
       return "Safety";
-    case Outcome::Topic::entry:
-    case Outcome::Topic::request:
+    case StoryOutcome::Topic::entry:
+    case StoryOutcome::Topic::request:
       return outcome.command + again;
-    case Outcome::Topic::future:
+    case StoryOutcome::Topic::future:
       return concat(phrases.list(outcome.servers), "'s future for ", outcome.command, again);
-    case Outcome::Topic::change:
+    case StoryOutcome::Topic::change:
       return concat("The change to ", phrases.list(outcome.servers), again);
-    case Outcome::Topic::leader:
+    case StoryOutcome::Topic::leader:
       return concat("The ", phrases.words.leader, " at rest");
-    case Outcome::Topic::outage:
+    case StoryOutcome::Topic::outage:
       return concat("The time without a working ", phrases.words.leader);
   }
   return {};
 }
 
-std::string outcome_text(const Outcome& outcome, const Phrases& phrases) {
+std::string outcome_text(const StoryOutcome& outcome, const Phrases& phrases) {
   // By topic, and then by answer.
   constexpr const char* kWords[][4] = {{"", "violated", "", ""},
                                        {"", "lost", "undecided", ""},
@@ -172,11 +172,12 @@ std::string outcome_text(const Outcome& outcome, const Phrases& phrases) {
                                        {"in effect", "abandoned", "unfinished", ""},
                                        {"", "nobody", "always changing", ""},
                                        {"", "", "endless", ""}};
-  if (outcome.answer == Outcome::Answer::yes) {
-    if (outcome.topic == Outcome::Topic::entry)
+  if (outcome.answer == StoryOutcome::Answer::yes) {
+    if (outcome.topic == StoryOutcome::Topic::entry)
       return concat(phrases.words.final, " at index ", outcome.value);
-    if (outcome.topic == Outcome::Topic::leader) return phrases.name(static_cast<ServerId>(outcome.value));
-    if (outcome.topic == Outcome::Topic::outage) return delay_text(outcome.value);
+    if (outcome.topic == StoryOutcome::Topic::leader)
+      return phrases.name(static_cast<ServerId>(outcome.value));
+    if (outcome.topic == StoryOutcome::Topic::outage) return delay_text(outcome.value);
   }
   return kWords[static_cast<size_t>(outcome.topic)][static_cast<size_t>(outcome.answer)];
 }
@@ -184,9 +185,9 @@ std::string outcome_text(const Outcome& outcome, const Phrases& phrases) {
 std::vector<std::string> describe_changes(const Outcomes& before, const Outcomes& now,
                                           const Phrases& phrases) {
   std::vector<std::string> sentences;
-  for (const Outcome& outcome : now)
-    if (const Outcome* earlier = find_outcome(before, outcome);
-        earlier != nullptr ? *earlier != outcome : outcome.topic == Outcome::Topic::safety)
+  for (const StoryOutcome& outcome : now)
+    if (const StoryOutcome* earlier = find_outcome(before, outcome);
+        earlier != nullptr ? *earlier != outcome : outcome.topic == StoryOutcome::Topic::safety)
       sentences.push_back(
           concat(outcome_subject(outcome, phrases), " is ", outcome_text(outcome, phrases), " now."));
   return sentences;

@@ -10,7 +10,7 @@
 
 namespace paxoscope {
 
-struct Outcome {
+struct StoryOutcome {
   enum class Topic : uint8_t { safety, entry, future, request, change, leader, outage };
   /// `open` stands for whatever still waits at rest.
   enum class Answer : uint8_t { yes, no, open, unknown };
@@ -25,25 +25,25 @@ struct Outcome {
   int64_t value =
       0;  ///< A decided entry's index, the leader, or all outages in microseconds, rounded to milliseconds.
 
-  bool operator==(const Outcome&) const = default;
-  [[nodiscard]] bool is_about_same(const Outcome& other) const {
+  bool operator==(const StoryOutcome&) const = default;
+  [[nodiscard]] bool is_about_same(const StoryOutcome& other) const {
     return topic == other.topic && command == other.command && servers == other.servers &&
            ordinal == other.ordinal;
   }
 };
 
-using Outcomes = std::vector<Outcome>;
+using Outcomes = std::vector<StoryOutcome>;
 
 /// Returns what became of each proposal and change of members since the stage was set, who leads at rest, and
 /// for how long no leader could decide. Safety is listed only if it is violated. The story must be a
 /// simulation's, and complete.
 Outcomes outcomes_of(const Story& story);
 /// Returns the outcome that is about the same as `wanted`, or null.
-const Outcome* find_outcome(const Outcomes& outcomes, const Outcome& wanted);
+const StoryOutcome* find_outcome(const Outcomes& outcomes, const StoryOutcome& wanted);
 
 /// These two complete each other: "A's future for z=3" is "cancelled".
-std::string outcome_subject(const Outcome& outcome, const Phrases& phrases);
-std::string outcome_text(const Outcome& outcome, const Phrases& phrases);
+std::string outcome_subject(const StoryOutcome& outcome, const Phrases& phrases);
+std::string outcome_text(const StoryOutcome& outcome, const Phrases& phrases);
 /// Returns a sentence for each outcome that `before` has too, but with another answer or value.
 std::vector<std::string> describe_changes(const Outcomes& before, const Outcomes& now,
                                           const Phrases& phrases);

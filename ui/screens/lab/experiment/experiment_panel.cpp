@@ -165,12 +165,13 @@ class ExperimentPanel {
       elided_text({x_of(i), head.middle().y}, Font::regular, 12, ink.text2, columns[i].heading,
                   pitch - px(6));
     Outcomes rows = columns.back().outcomes;
-    for (const Outcome& outcome : columns.front().outcomes)
+    for (const StoryOutcome& outcome : columns.front().outcomes)
       if (find_outcome(rows, outcome) == nullptr)
-        rows.insert(std::find_if(rows.begin(), rows.end(),
-                                 [](const Outcome& one) { return one.topic >= Outcome::Topic::leader; }),
-                    outcome);
-    for (const Outcome& outcome : rows) {
+        rows.insert(
+            std::find_if(rows.begin(), rows.end(),
+                         [](const StoryOutcome& one) { return one.topic >= StoryOutcome::Topic::leader; }),
+            outcome);
+    for (const StoryOutcome& outcome : rows) {
       const float top = column_.y();
       float height = 0;
       const auto write = [&](float x, float width, ImU32 colour, const std::string& words) {
@@ -179,10 +180,10 @@ class ExperimentPanel {
       };
       const std::string subject = outcome_subject(outcome, columns.front().phrases);
       write(left, first, ink.text, subject);
-      const Outcome* base = find_outcome(columns.front().outcomes, outcome);
+      const StoryOutcome* base = find_outcome(columns.front().outcomes, outcome);
       std::string spoken;
       for (size_t i = 0; i < columns.size(); ++i) {
-        const Outcome* own = find_outcome(columns[i].outcomes, outcome);
+        const StoryOutcome* own = find_outcome(columns[i].outcomes, outcome);
         const std::string words = own != nullptr ? outcome_text(*own, columns[i].phrases) : "none";
         const bool differs = own != nullptr && base != nullptr && *own != *base;
         write(x_of(i), pitch, differs ? ink.accent : own != nullptr ? ink.body : ink.text2, words);
