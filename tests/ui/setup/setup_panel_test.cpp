@@ -73,7 +73,7 @@ TEST_CASE("setup panel: a bad number blocks Apply, and applying keeps the user's
   CHECK(lab.world().topology == Topology::chain);
   CHECK(lab.app.run()->options().protocol == "omnipaxos");
   CHECK(lab.app.run()->event() == 0);
-  lab.to(101'000);
+  lab.to(2'000'000);
   CHECK(lab.app.run()->observe({1, 1}).servers[1].status == ServerStatus::down);
 }
 

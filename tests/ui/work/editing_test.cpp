@@ -1,4 +1,5 @@
 // Writing, editing and presenting lessons, and the keys and fields that this takes.
+#include "engine/run/experiment_file.h"
 #include "engine/run/run_inputs.h"
 #include "scenarios/builtin.h"
 #include "tests/ui/input.h"
@@ -32,7 +33,7 @@ TEST_CASE("editing: an experiment with a spare server is saved under its own nam
   CHECK(file.name.starts_with("C crashes"));
   const std::unique_ptr<Run> reopened = required(start_run(file.text, {}));
   CHECK(reopened->scenario().title == file.name);
-  CHECK_FALSE(reopened->lesson().empty());
+  CHECK(user_actions(*reopened) == user_actions(*lab.app.run()));
 }
 
 TEST_CASE("editing: a lesson that is made at a run's first step keeps the later steps") {
