@@ -18,6 +18,15 @@ SOURCE = HERE.parents[1]
 PROGRAM = SOURCE / os.environ.get("PAXOSCOPE_PROGRAM", "build/native/paxoscope")
 # The results of released runs that met a fault which has been corrected since.
 CORRECTIONS = json.loads((HERE / "corrections.json").read_text())
+# The second linked experiment sets a ballot priority. These protocols have none, so their runs are not ranked.
+WITHOUT_PRIORITIES = ("raft", "raft-prevote", "raft-checkquorum", "raft-both", "multipaxos", "multipaxos-quiet", "vr")
+UNRANKED_ROW = {
+    "outcomes": dict.fromkeys(("recovers", "unstable", "stuck", "unsafe"), 0),
+    "worst_seed": 1,
+    "downtime_us": dict.fromkeys(("min", "median", "max")),
+    "leader_changes": dict.fromkeys(("min", "median", "max")),
+}
+UNRANKED_ROWS = dict.fromkeys(WITHOUT_PRIORITIES, UNRANKED_ROW)
 
 # The releases share many links and codes, and are all compared with the same build, so each question is asked once.
 run_summary = functools.cache(functools.partial(record_release.run_summary, PROGRAM))
@@ -202,17 +211,17 @@ class Release030Test(ChecksSince030, unittest.TestCase):
 
 class Release040Test(ChecksSince040, unittest.TestCase):
     directory = HERE / "a58d9801"
-    corrected_experiments = CORRECTIONS["experiment-results"]
+    corrected_experiments = (CORRECTIONS["first-experiment"], UNRANKED_ROWS)
 
 
 class Release050Test(ChecksSince040, unittest.TestCase):
     directory = HERE / "399863af"
-    corrected_experiments = ({}, {})
+    corrected_experiments = ({}, UNRANKED_ROWS)
 
 
 class Release060Test(ChecksSince040, unittest.TestCase):
     directory = HERE / "6a78ff73"
-    corrected_experiments = ({}, {})
+    corrected_experiments = ({}, UNRANKED_ROWS)
 
     def assert_holds(self, cluster, values):
         for server in SERVER_IDS:
