@@ -5,7 +5,7 @@
 #include "base/assert.h"
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "ui/screens/lab/experiment/experiment_commands.h"
+#include "ui/screens/lab/experiment_commands.h"
 #include "ui/screens/lab/lab_export.h"
 #include "ui/views/common/server_following.h"
 #include "view/lookup.h"

@@ -1,4 +1,4 @@
-#include "ui/screens/lab/experiment/experiment_commands.h"
+#include "ui/screens/lab/experiment_commands.h"
 
 #include <algorithm>
 #include <functional>
