@@ -127,7 +127,7 @@ def question_kinds() -> str:
     topics = dict(re.findall(r'(k\w+) = "(.*)";', source(path)))
     rows = []
     for number, name, question, protocol, _, topic, lesson, *_ in initializers(path, "kKinds"):
-        kind = number if number.isdigit() else str(constant("core/teaching/exam/timeline_questions.h", number))
+        kind = number if number.isdigit() else str(constant("core/teaching/exam/kind_numbers.h", number))
         rows.append([kind, f"{name}: {question}", topics[topic], protocol, lesson_link(lesson)])
     return table(["Kind", "Question", "Topic", "Protocol", "Taught in"], rows)
 
