@@ -349,8 +349,8 @@ TEST_CASE("reopening: an experiment is named after its faults, and its file list
   }
   const std::unique_ptr<Run> reopened = required(start_run(required(experiment_file(*run)), {}));
   CHECK(reopened->scenario().title == "C crashes, cut A–B, cut D–E, cut A–E, cut B–D and 3 more");
-  REQUIRE(reopened->lesson().size() == 9);
-  CHECK(reopened->lesson()[1].title == "C crashes");
+  CHECK(reopened->scenario().steps.size() == 9);
+  CHECK(user_actions(*reopened) == user_actions(*run));
   CHECK(file_stem(reopened->scenario().title).starts_with("c-crashes-cut-a-b"));
   CHECK(file_stem("../Übung 3: <b>") == "Übung-3-b");
 }
