@@ -24,7 +24,7 @@ class Lecturer {
   #page;
   #tools;
   #items = [];
-  /** Where the stage's parts were first seen. The ring and the rows are laid out for the number of servers. */
+  /** Where the stage's parts were first seen. The servers are laid out for their number and their links. */
   #places = new Map();
 
   constructor(page, tools) {
@@ -64,6 +64,7 @@ class Lecturer {
     await this.#tools.settled();
     this.#items = JSON.parse(await this.#page.evaluate(mirroredItems));
     const servers = await this.#page.evaluate(() => window.paxoscope.simulation.observe().servers.map(({id}) => String.fromCharCode(64 + id)));
+    const cuts = await this.#page.evaluate(() => window.paxoscope.simulation.observe().links.filter(({up}) => !up).length);
     const stays = (part, place) => {
       if (!this.#places.has(part)) this.#places.set(part, place);
       assert.deepEqual(place, this.#places.get(part), `${part} has moved ${when}`);
@@ -73,7 +74,7 @@ class Lecturer {
     stays('the log area', logs);
     for (const server of servers) {
       const node = this.#find(new RegExp(`^Server ${server}$`));
-      stays(`server ${server} of ${servers.length}`, [node.left + node.right, node.top + node.bottom]);
+      stays(`server ${server} of ${servers.length}, with ${cuts} cuts,`, [node.left + node.right, node.top + node.bottom]);
       const row = this.#find(new RegExp(`^${server}'s log: `));
       stays(`log ${server} of ${servers.length}`, [row.left, row.top]);
       assert.ok(contains(logs, row) && row.bottom - row.top >= 32, `${server}'s log is in view ${when}`);
