@@ -67,6 +67,7 @@ void ExamAttempt::pose_next() {
     next.question = std::move(drawn->second);
   } else {
     std::vector<exam::Question> asked;
+    asked.reserve(posed_.size());
     for (const PosedQuestion& one : posed_) asked.push_back(one.question);
     next.question = exam::next_question(plan_, asked);
   }

@@ -244,6 +244,7 @@ std::optional<size_t> draw_option_row(Context& context, const Rect& row, const O
   const size_t count = asked.options.size();
   const float css = style.words, gap = px(10), frame = px(css * (kNumberRoom + kHandsRoom)) + px(3);
   std::vector<float> widths;
+  widths.reserve(asked.options.size());
   for (const Asked::Option& option : asked.options)
     widths.push_back(text_width(Font::semibold, css, spoken(option.words)));
   // Short texts get their whole width. Longer ones share what is left, and wrap.
