@@ -63,8 +63,19 @@ TEST_CASE("variation: each setting changes, and the actions keep their places") 
 
   const Scenario late = required(varied("action2=5s")).scenario;
   CHECK(late.steps.at(1).after_us == 5'000'000);
-  CHECK(late.steps.at(2).at_us > late.steps.at(0).at_us + 6'000'000);
   CHECK(play_seed(*find_protocol("raft"), late, 1).refused_actions == 0);
+}
+
+TEST_CASE("variation: timed actions keep their order, their numbers and a run of fitting length") {
+  const char* steps =
+      "[[step]]\nat = '900ms'\ndo = 'client add A'\n[[step]]\nat = '1s'\ndo = 'crash A'\n"
+      "[[step]]\nafter = '300ms'\ndo = 'crash B'\n[[step]]\nat = '2s'\ndo = 'restart B'\n";
+  const Scenario slower = required(varied("election_timeout=1s", steps)).scenario;
+  CHECK(slower.steps.at(1).after_us == 3'000'000);
+  CHECK(slower.steps.at(2).after_us == 7'000'000);
+  CHECK(required(varied("action2=10ms", steps)).scenario.steps.at(1).after_us == 10'000);
+  CHECK(required(varied("latency=800ms", steps)).scenario.duration_us ==
+        required(varied("latency=10ms", steps)).scenario.duration_us);
 }
 
 TEST_CASE("variation: a change that would mean another experiment is refused") {

@@ -199,23 +199,21 @@ Result<SweepPlan> plan_sweep(const Simulation& simulation, std::string_view want
   scenario.title = "Experiment";
   WorldConfig& world = scenario.world = simulation.scenario().world;
   world.roles = {};
-  if (variation != nullptr) {
+  digest.has_workload &= variation == nullptr || !variation->needs_standard_clients();
+  if (!digest.has_workload)
+    remove_actions(digest.actions, [](const PlacedAction& one) {
+      return one.action().kind == ActionKind::add_client || one.action().kind == ActionKind::remove_client;
+    });
+  if (variation != nullptr)
     if (const Result<void> varied = apply_variation(*variation, world, digest.actions); !varied)
       return fail(concat("This run cannot be varied so: ", varied.error().text, "."));
-    digest.has_workload &= !variation->needs_standard_clients();
-  }
   if (!has_initial_state(world)) {
     if (contains(first_members(world), digest.leader)) world.first_leader = digest.leader;
     if (world.first_leader == 0) world.first_leader = first_of(first_members(world));
   }
   if (world.jitter_permille == 0 && world.latency.min_us == world.latency.max_us)
     world.jitter_permille = kAddedJitterPermille;
-  if (!digest.has_workload) {
-    use_standard_clients(world);
-    remove_actions(digest.actions, [](const PlacedAction& one) {
-      return one.action().kind == ActionKind::add_client || one.action().kind == ActionKind::remove_client;
-    });
-  }
+  if (!digest.has_workload) use_standard_clients(world);
   schedule_actions(digest, scenario);
   if (scenario.duration_us > kMaxScenarioDurationUs)
     return fail(concat("Testing this run would take more than ", kMaxScenarioDurationUs / 1'000'000,

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <optional>
 #include <set>
+#include <utility>
 
 #include "base/quantity.h"
 #include "base/text.h"
@@ -57,11 +58,29 @@ Result<int64_t> parse_varied_value(Variation::Setting setting, std::string_view 
   return time_us;
 }
 
-/// Makes the actions' times since the first one as much longer as `after_us` is than `before_us`.
-void stretch_times(PlacedActions& actions, TimeUs before_us, TimeUs after_us) {
-  for (PlacedAction& placed : actions)
-    if (const TimeUs first_us = actions.front().time_us; after_us > before_us && placed.time_us > first_us)
-      placed.time_us = first_us + (placed.time_us - first_us) * after_us / before_us;
+/// Times each action from the previous one, so that no change of a delay can reorder them.
+void use_relative_times(PlacedActions& actions) {
+  for (size_t i = 1; i < actions.size(); ++i)
+    if (ScenarioStep& step = actions[i].step; step.at_us >= 0)
+      step.after_us = std::max<TimeUs>(std::exchange(step.at_us, -1) - actions[i - 1].time_us, 0);
+}
+
+TimeUs written_delay_us(const ScenarioStep& step) {
+  return std::max<TimeUs>(step.after_us, 0) + std::max<TimeUs>(step.then_us, 0);
+}
+
+/// Sets the times of `actions`, which were `earlier`. A wait for a condition may take `slowdown` times as
+/// long.
+void estimate_times(PlacedActions& actions, const PlacedActions& earlier, TimeUs slowdown) {
+  for (size_t i = 1; i < actions.size(); ++i) {
+    const ScenarioStep& step = actions[i].step;
+    const TimeUs waited_us =
+        step.when.kind == ConditionKind::none
+            ? 0
+            : earlier[i].time_us - earlier[i - 1].time_us - written_delay_us(earlier[i].step);
+    actions[i].time_us =
+        actions[i - 1].time_us + written_delay_us(step) + std::max<TimeUs>(waited_us, 0) * slowdown;
+  }
 }
 
 Result<void> vary_action_time(const Variation& variation, PlacedActions& actions) {
@@ -69,14 +88,8 @@ Result<void> vary_action_time(const Variation& variation, PlacedActions& actions
   if (variation.action == 0 || variation.action > actions.size())
     return fail(concat("the experiment has ", quantity(actions.size(), "action")));
   const size_t position = variation.action - 1;
-  const TimeUs moved_us = actions[position - 1].time_us + variation.value - actions[position].time_us;
   copy_place({}, actions[position].step);
   actions[position].step.after_us = variation.value;
-  for (size_t later = position; later < actions.size(); ++later) {
-    PlacedAction& placed = actions[later];
-    placed.time_us += moved_us;
-    if (placed.step.at_us >= 0) placed.step.at_us += moved_us;
-  }
   return {};
 }
 
@@ -137,16 +150,16 @@ std::string variation_cell(const Variation& variation) {
 }
 
 Result<void> apply_variation(const Variation& variation, WorldConfig& world, PlacedActions& actions) {
+  use_relative_times(actions);
+  const PlacedActions earlier = actions;
   const WorldConfig before = world;
   switch (variation.setting) {
     case Variation::Setting::election_timeout:
       set_election_timeout(world, variation.value);
-      stretch_times(actions, before.election_timeout_us, variation.value);
       break;
     case Variation::Setting::latency:
       if (!world.regions.empty()) return fail("the regions have their own latencies");
       set_usual_latency(world, variation.value);
-      stretch_times(actions, usual_latency_us(before), variation.value);
       break;
     case Variation::Setting::loss:
       world.loss_permille = static_cast<uint32_t>(variation.value);
@@ -156,9 +169,16 @@ Result<void> apply_variation(const Variation& variation, WorldConfig& world, Pla
         return done;
       break;
     case Variation::Setting::action:
-      return vary_action_time(variation, actions);
+      if (Result<void> done = vary_action_time(variation, actions); !done) return done;
+      break;
   }
   adapt_actions(actions, before, world);
+  const auto times_as_long = [](TimeUs after_us, TimeUs before_us) {
+    return (after_us + before_us - 1) / before_us;
+  };
+  estimate_times(actions, earlier,
+                 std::max(times_as_long(world.election_timeout_us, before.election_timeout_us),
+                          times_as_long(usual_latency_us(world), usual_latency_us(before))));
   return {};
 }
 
