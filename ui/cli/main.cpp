@@ -201,7 +201,8 @@ void describe_table(CLI::App& command, TableArguments& to) {
   command.add_option("--jobs", to.jobs, kJobsHelp)->check(CLI::Range(1, 1024));
   command.add_flag("--json", to.json, "Print one JSON line per row.");
   command.add_flag("--csv", to.csv, "Print a scenario's rows as CSV.")->needs(scenario)->excludes("--json");
-  command.add_option("--vary", to.vary, "Repeat a scenario's test for several timeouts, latencies, loss rates, cluster sizes or times of an action.")->needs(scenario);
+  command.add_option("--vary", to.vary, "Repeat a scenario's test for several timeouts, latencies, loss rates, cluster sizes or times of an action.")
+      ->needs(scenario)->excludes("--shard");
   command.add_flag("--atlas", to.atlas, "Print the data of the partition atlas as JSON lines.")
       ->excludes(scenario)->excludes("--protocol")->excludes("--first-seed");
 }
