@@ -210,6 +210,8 @@ class Replica {
   virtual bool open_attempts(std::vector<News<T>>&) const { return false; }
   /// Makes later writes wait for completed(), as if Start::synchronous had been false. Returns false if it cannot.
   virtual bool defer_writes() { return false; }
+  /// Draws its later random timeouts from this seed, in place of Start::seed. Raft also redraws the running one.
+  virtual void reseed(uint64_t) {}
 };
 
 struct Start {

@@ -58,6 +58,8 @@ class Paxos {
   uint32_t ticks_to_next_timer() const;
   /// Makes the proposer's timer expire now.
   void fire_timer() { proposer_.handle_timeout(server_); }
+  /// Draws the proposer's later waits from `seed`.
+  void reseed(uint64_t seed) { proposer_.reseed(seed); }
 
   // ---- Inspection
 

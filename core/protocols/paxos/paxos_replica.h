@@ -92,6 +92,7 @@ class PaxosReplica final : public CodedReplica<Command, PaxosReplica, paxos::Pax
   Quorum quorum(LogIndex) const override { return {1, server_.config().acceptors(), server_.config().accepts, 0, 0}; }
   void describe(const LogWindow& window, ServerView& view) const override;
   void fire(std::string_view) override { server_.fire_timer(); }
+  void reseed(uint64_t seed) override { server_.reseed(seed); }
   void trace_lines(LineTracer tracer) override { server_.trace_lines(tracer); }
 
  private:

@@ -49,6 +49,8 @@ class Proposer {
   /// Returns when tick() next has something to do, or kNoDeadline.
   [[nodiscard]] uint64_t deadline(const ServerState& server) const;
 
+  void reseed(uint64_t seed) { timer_.reseed(seed); }
+
   [[nodiscard]] Phase phase() const { return phase_; }
   [[nodiscard]] const RetryTimer& timer() const { return timer_; }
   [[nodiscard]] const Ballot& ballot() const { return ballot_; }

@@ -26,6 +26,7 @@ class RetryTimer {
   [[nodiscard]] uint32_t start_backoff(ServerState& server);
   /// Lengthens or shortens later timeouts, after a ballot was abandoned for lack of replies.
   void adapt_timeout(ServerState& server);
+  void reseed(uint64_t seed) { rng_ = Rng(seed); }
   void reset_backoff() { refusals_ = 0; }
 
   void on_ballot_started(uint64_t now) { ballot_started_at_ = now; }

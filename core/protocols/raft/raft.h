@@ -363,6 +363,10 @@ class Raft {
   const std::vector<Step>& steps() const { return server().observer.steps(); }
   /// Reports executed pseudo-code lines to `tracer` from now on. Only the simulator's entry type is traced.
   void trace_lines(LineTracer tracer) { server().observer.trace_lines(tracer); }
+  /// Draws the election timeouts from `seed`, including the one that is running.
+  void reseed(uint64_t seed) {
+    server().election_timer.reseed(seed, election_elapsed_ticks() / server().backoff.stretch(1));
+  }
   /// Reports the state that this server has started with.
   void trace_start() const {
     server().observer.report(detail::Started{term(), values().vote, log_length(), commit_index()});

@@ -48,6 +48,7 @@ enum class Shape : uint8_t {
   server_index,     // A 20, A, all 20, all
   client,           // add A closed 50ms put 1, get 1; remove k2
   on_off,           // on, off
+  seed,             // 17
   server_option,    // A, A empty (twin); A, A off (play)
   message_or_all,   // 42, Commit A>C, all
   message_or_every, // 42, Commit A>C, every Commit A>C; a lie follows if the verb is "lie"
@@ -93,6 +94,7 @@ constexpr Verb kVerbs[] = {
     {"disk", ActionKind::set_disk, Shape::server_disk, "disk A full"},
     {"client", ActionKind::add_client, Shape::client, "client add A closed 50ms put 1"},
     {"retry", ActionKind::set_retry, Shape::on_off, "retry off"},
+    {"reseed", ActionKind::reseed, Shape::seed, "reseed 17"},
     {"spare", ActionKind::add_spare, Shape::server, "spare F"},
     {"byzantine", ActionKind::mark_byzantine, Shape::server, "byzantine A"},
     {"twin", ActionKind::add_twin, Shape::server_option, "twin A empty"},
@@ -436,6 +438,12 @@ Result<void> parse_subject(Shape shape, std::string_view& rest, Action& action) 
       action.amount = word == "on" ? 1 : 0;
       return word == "on" || word == "off" ? Result<void>{} : fail(quote(word) + " is not a setting; use on or off");
     }
+    case Shape::seed: {
+      const std::string_view word = take_word(rest);
+      const auto seed = parse_integer<uint32_t>(word);
+      action.amount = seed.value_or(0);
+      return seed ? Result<void>{} : fail(concat(quote(word), " is not a seed from 0 to ", UINT32_MAX));
+    }
     case Shape::message:
     case Shape::message_name:
     case Shape::message_by_time: {
@@ -710,6 +718,7 @@ std::string format_action(const Action& action) {
     case Shape::server_index:
       return text + (action.a == 0 ? "all" : letter(action.a)) +
              (action.amount == 0 ? "" : " " + std::to_string(action.amount));
+    case Shape::seed: return concat(text, action.amount);
     case Shape::on_off: return text + (action.amount != 0 ? "on" : "off");
     case Shape::server_option:
       if (action.kind == ActionKind::add_twin) return concat(text, letter(action.a), action.amount != 0 ? " empty" : "");

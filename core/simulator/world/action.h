@@ -21,6 +21,7 @@
 //   snapshot A     snapshot A 20            snapshot all     trim all 20    (no index: as far as it can)
 //   client add A closed 50ms put 1          client add A open 20ms put 1, get 1                   client remove k2
 //   retry off      retry on                 (whether servers propose a cancelled entry again)
+//   reseed 17                               (draws every delay and timeout that has not ended yet from this seed)
 //   spare F                                 (starts one more server, which a reconfiguration can make a member)
 //   byzantine A                             (the invariants no longer cover A, and the actions below become possible)
 //   twin A         twin A empty             (starts A', a copy of A or an instance with an empty disk: partition A,B|A',C)
@@ -62,7 +63,7 @@ enum class ActionKind : uint8_t {
   add_client, remove_client,
   set_retry, add_spare,
   mark_byzantine, add_twin, play_as, send_held, withhold, lie, stop_lying,
-  set_priority, flap,
+  set_priority, flap, reseed,
 };
 
 /// A link, both ways or from `a` to `b` only.
@@ -83,7 +84,7 @@ struct Action {
   int64_t amount = 0;         ///< us, permille or ppm, by kind; log index for snapshot and trim (0: as far as it can);
                               ///< add_client: us from one operation to the next; remove_client: its number;
                               ///< set_retry: 1 for on, 0 for off; propose: the ballot number (0: the server's choice);
-                              ///< set_priority: the priority; reconfigure: see quorums()
+                              ///< set_priority: the priority; reseed: the seed; reconfigure: see quorums()
   std::vector<LinkEnds> more = {};  ///< further links; each pair of servers stands once, except one way and the other
   std::vector<ServerSet> groups = {};  ///< partition; reconfigure: groups[0] = the new members
   std::string text = {};      ///< propose: the command; fire: the timer's id; disk: its state, or kSlowDisk; drop and delay

@@ -200,6 +200,7 @@ std::string describe_action(const Action& action, const std::vector<std::string>
     case ActionKind::remove_client: return concat("client k", action.amount, " is removed");
     case ActionKind::add_spare: return concat("spare server ", shown(action.a), " starts");
     case ActionKind::set_retry: return concat("automatic retry is turned ", action.amount != 0 ? "on" : "off");
+    case ActionKind::reseed: return concat("the delays and timeouts are redrawn with seed ", action.amount);
     case ActionKind::mark_byzantine: return shown(action.a) + " becomes Byzantine";
     case ActionKind::add_twin:
       return concat("twin ", shown(twin_address(action.a)), " starts ",

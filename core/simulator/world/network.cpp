@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/hash_members.h"
+#include "base/sort_items.h"
 #include "view/observation.h"
 #include "world/placement.h"
 
@@ -258,6 +259,35 @@ void SimNetwork::delay(Slot slot, TimeUs extra_us, EventQueue& queue) {
   FlightInfo& info = slots_[slot]->info;
   info.deliver_us = std::max(info.due_us(), queue.now_us()) + extra_us;
   queue.schedule(info.deliver_us, ScheduledEvent::Kind::delivery, slot, info.id);
+}
+
+void SimNetwork::redraw_latencies(EventQueue& queue, Rng& rng) {
+  for (SimLink& link : links_) {
+    if (link.latency.min_us != link.latency.max_us) continue;
+    const TimeUs jitter_us = link.latency.max_us * kAddedJitterPermille / 1000;
+    link.latency = {link.latency.min_us - jitter_us, link.latency.max_us + jitter_us};
+  }
+  std::vector<Slot> scheduled;
+  for (Slot slot = 0; slot < slots_.size(); ++slot)
+    if (slots_[slot] && !flight(slot).info.is_parked()) scheduled.push_back(slot);
+  sort_items(scheduled, [&](Slot one, Slot other) {
+    return std::pair(flight(one).info.deliver_us, flight(one).info.id) <
+           std::pair(flight(other).info.deliver_us, flight(other).info.id);
+  });
+  std::vector<TimeUs> earliest_us(links_.size());
+  for (const Slot slot : scheduled) {
+    FlightInfo& info = slots_[slot]->info;
+    const size_t position = link_position(info.from, info.to);
+    SimLink& link = links_[position];
+    const TimeUs first_us = info.sent_us + link.latency.min_us, last_us = info.sent_us + link.latency.max_us;
+    const bool is_usual = first_us <= info.deliver_us && info.deliver_us <= last_us;
+    if (is_usual) info.deliver_us = rng.between(std::max(first_us, queue.now_us()), last_us);
+    info.deliver_us = std::max(info.deliver_us, earliest_us[position]);
+    // At the same time, an old entry of the queue could deliver the next message first.
+    if (is_fifo_) earliest_us[position] = info.deliver_us + 1;
+    if (is_usual) link.last_deliver_us = std::max(link.last_deliver_us, info.deliver_us);
+    queue.schedule(info.deliver_us, ScheduledEvent::Kind::delivery, slot, info.id);
+  }
 }
 
 void SimNetwork::alter(Slot slot, Envelope message, LieKind lie) {

@@ -116,6 +116,10 @@ class SimNetwork {
   void duplicate(Slot slot, EventQueue& queue, Recorder* recorder);
   /// Schedules a message for `extra_us` after its due time, or after the current time if it is overdue.
   void delay(Slot slot, TimeUs extra_us, EventQueue& queue);
+  /// Gives each link with a fixed latency kAddedJitterPermille of jitter, and draws again when the messages
+  /// in flight arrive, given that they have not yet. One whose latency is outside of its link's range keeps
+  /// its time, and none overtakes another on a FIFO link.
+  void redraw_latencies(EventQueue& queue, Rng& rng);
   /// Replaces a message's content with its Byzantine sender's lie.
   void alter(Slot slot, Envelope message, LieKind lie);
 

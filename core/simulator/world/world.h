@@ -220,6 +220,8 @@ class World {
   Result<uint64_t> ask_server(const Action& action);
   /// Advances the time by `duration_us` and postpones everything that is scheduled by as much.
   void hold(TimeUs duration_us);
+  /// Draws the latencies and timeouts that have not ended yet from `seed`, and all later ones.
+  void redraw(uint64_t seed, Recorder* recorder);
   void act_on_server(const Action& action, Recorder* recorder);
   void act_on_message(const Action& action, Recorder* recorder);
   void crash(uint32_t position, bool wipes, Recorder* recorder);

@@ -30,6 +30,7 @@ Result<void> World::check_action(const Action& action) const {
   switch (action.kind) {
     case ActionKind::heal_all:
     case ActionKind::set_retry:
+    case ActionKind::reseed:
       return {};
     case ActionKind::cut:
     case ActionKind::heal:
@@ -208,6 +209,9 @@ Result<void> World::perform(const Action& action, EventKind kind, Recorder* reco
     case ActionKind::add_spare:
       add_spare(action.a, recorder);
       return {};
+    case ActionKind::reseed:
+      redraw(static_cast<uint64_t>(action.amount), recorder);
+      return {};
     case ActionKind::set_retry:
       config_.resubmit = action.amount != 0;
       for (uint32_t position = 0; position < hosts_.size(); ++position)
@@ -234,6 +238,19 @@ void World::hold(TimeUs duration_us) {
   network_.postpone(duration_us);
   clients_.postpone(duration_us);
   hosts_.postpone(duration_us, queue_);
+}
+
+void World::redraw(uint64_t seed, Recorder* recorder) {
+  touched_ = 0;
+  reseed(~seed);  // The run itself may have begun with `seed`.
+  network_.redraw_latencies(queue_, rng_);
+  for (uint32_t position = 0; traits().draws_timeouts && position < hosts_.size(); ++position) {
+    if (!hosts_[position].server) continue;
+    const bool runs = hosts_[position].status == ServerStatus::up;
+    if (runs && counts_ticks()) hosts_.account_ticks(position, now_us());
+    hosts_[position].server->reseed(rng_.next());
+    if (runs) pump(position, recorder);
+  }
 }
 
 /// Starts a server that is in no configuration, with the links that the topology gives it.

@@ -18,6 +18,9 @@ struct LatencyConfig {
   TimeUs max_us = 12'000;
 };
 
+/// The jitter that a fixed latency gets where different seeds should give different runs.
+inline constexpr uint32_t kAddedJitterPermille = 200;
+
 /// A client of the key-value store, with one session. Closed loop: the next operation `think_us` after the last one ended.
 /// Open loop: one every `every_us`, whatever became of the others. An operation without an answer is asked once more, under
 /// its number, at the next server; when its tries are exhausted its end is unknown.

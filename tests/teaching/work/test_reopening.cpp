@@ -37,6 +37,7 @@ constexpr const char* kActionForms[] = {"cut %-%",
                                         "propose % x=1",
                                         "propose % get x",
                                         "fire % election",
+                                        "reseed #",
                                         "reconnect %-%",
                                         "deliver #",
                                         "drop #",
@@ -202,7 +203,7 @@ TEST_CASE("reopening: random actions of every kind, with every protocol") {
       check_item(*run);
       check_lesson_of(*run);
     }
-  for (int kind = 0; kind <= static_cast<int>(ActionKind::flap); ++kind) {
+  for (int kind = 0; kind <= static_cast<int>(ActionKind::reseed); ++kind) {
     CAPTURE(kind);
     CHECK(performed.contains(static_cast<ActionKind>(kind)));
   }

@@ -18,7 +18,6 @@ namespace paxoscope {
 namespace {
 
 constexpr TimeUs kTimeoutsBeforeFaults = 5, kTimeoutsAfterFaults = 40, kMinFlapPhases = 4;
-constexpr uint32_t kAddedJitterPermille = 200;
 
 bool fits_any_run(const Action& action) {
   // Twins exist only beside a traitor, and clients have links only in a protocol that signs messages.

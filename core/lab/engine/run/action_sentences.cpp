@@ -166,6 +166,8 @@ const char* consequence_of_setting(const Action& action) {
     case ActionKind::set_retry:
       return action.amount != 0 ? "A server proposes a cancelled entry again by itself."
                                 : "A cancelled proposal stays cancelled unless its client retries it.";
+    case ActionKind::reseed:
+      return "No server's state changes. From here on, the run is another future that could have happened.";
     case ActionKind::snapshot:
     case ActionKind::trim:
       return "Only entries that can never change are removed from the log.";

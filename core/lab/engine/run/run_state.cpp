@@ -212,7 +212,7 @@ void notice_action(RunState& state, const RunRecorder& recorder) {
   if (timeline == nullptr) return;
   const bool heals = action.kind == ActionKind::heal || action.kind == ActionKind::heal_all;
   if (heals || cuts_links(action.kind)) timeline->links_changed(cut_label(state.world, action));
-  if (action.hold_us > 0)
+  if (action.hold_us > 0 || action.kind == ActionKind::reseed)
     for (const auto* flight : state.world.flights()) timeline->message_moved(flight->info.id, flight->info.due_us());
   if (action.kind == ActionKind::delay)
     for (const auto* flight : state.world.flights()) {

@@ -226,6 +226,7 @@ class BasicRaftReplica final
     return 0;
   }
   void trace_lines(LineTracer tracer) override { server_.server().trace_lines(tracer); }
+  void reseed(uint64_t seed) override { server_.server().reseed(seed); }
   bool defer_writes() override {
     server_.server().storage().state.defer_writes();
     return true;

@@ -1,6 +1,7 @@
 // The parts of a Raft server's state that elections need: its timer, and a candidate's votes.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 
 #include "base/assert.h"
@@ -22,6 +23,13 @@ class ElectionTimer {
   void reset() {
     elapsed_ = 0;
     timeout_ = min_ticks_ + static_cast<uint32_t>(rng_.below(min_ticks_));
+  }
+  /// Draws the running timeout and all later ones from `seed`. It has not expired within `passed` ticks.
+  void reseed(uint64_t seed, uint32_t passed) {
+    rng_ = Rng(seed);
+    if (passed < timeout_)
+      timeout_ =
+          static_cast<uint32_t>(rng_.between(std::max(min_ticks_, passed + 1), 2 * int64_t{min_ticks_} - 1));
   }
   /// Starts again with the same timeout.
   void restart() { elapsed_ = 0; }
