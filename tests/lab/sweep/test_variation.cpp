@@ -4,12 +4,14 @@
 #include <set>
 #include <string>
 
+#include "analysis/sweep/curve_text.h"
 #include "analysis/sweep/seed_run.h"
 #include "analysis/sweep/sweep_plan.h"
 #include "base/text.h"
 #include "engine/file/writer.h"
 #include "engine/run/run_inputs.h"
 #include "protocols.h"
+#include "scenarios/builtin.h"
 #include "tests/required.h"
 
 namespace paxoscope::test_variation {
@@ -73,7 +75,7 @@ TEST_CASE("variation: timed actions keep their order, their numbers and a run of
   const Scenario slower = required(varied("election_timeout=1s", steps)).scenario;
   CHECK(slower.steps.at(1).after_us == 3'000'000);
   CHECK(slower.steps.at(2).after_us == 7'000'000);
-  CHECK(required(varied("action2=10ms", steps)).scenario.steps.at(1).after_us == 10'000);
+  CHECK(required(varied("action3=10ms", steps)).scenario.steps.at(1).after_us == 10'000);
   CHECK(required(varied("latency=800ms", steps)).scenario.duration_us ==
         required(varied("latency=10ms", steps)).scenario.duration_us);
 }
@@ -100,6 +102,43 @@ TEST_CASE("variation: the seeds cover a heartbeat round, and each can be opened 
   run->seek(UINT64_MAX);
   CHECK(run->event() == result.last_event);
   CHECK(run->simulation().state().downtime.downtime_us(shifted.duration_us) == result.downtime_us);
+}
+
+TEST_CASE("curve: a later partition saves a write, and a point has the figures of its single runs") {
+  const auto run =
+      required(start_run("title = 'T'\nduration = '4s'\n[cluster]\nservers = 5\nfirst_leader = 'A'\n"
+                         "[[step]]\nat = '1s'\ndo = ['propose A z=\"3', 'partition A,B|C,D,E']\n[[step]]\nat "
+                         "= '2s'\ndo = 'heal all'\n"
+                         "[options]\nresubmit = false\n",
+                         {}));
+  const CurveQuestions asked = curve_questions(*run);
+  Curve curve(required(parse_variations("action2=0ms,15ms")), {"omnipaxos", "raft"}, 5);
+  while (curve.advance(run->simulation(), 100)) continue;
+  const CurveMeasure answer{CurveMeasure::Kind::answer, asked.questions.front()};
+  const Protocol<Command>* omnipaxos = find_protocol("omnipaxos");
+  CHECK(curve_findings(curve.points(), omnipaxos, answer, asked.phrases)[1] ==
+        "With OmniPaxos, that is 100% of the runs, against 0% at 0 ms.");
+  const CurvePoint& point = curve.points().back();
+  const CurveValue downtime = curve_value(*point.row_of(omnipaxos), {});
+  CHECK(downtime.middle == &point.row_of(omnipaxos)->median());
+  CHECK(play_seed(*omnipaxos, point.scenario_of(downtime.middle->seed), downtime.middle->seed).downtime_us ==
+        downtime.median);
+  // A follower's client needs two round trips of 20 ms.
+  const int64_t latency_us = curve_value(*point.row_of(omnipaxos), {CurveMeasure::Kind::latency}).median;
+  CHECK((latency_us >= 35'000 && latency_us <= 45'000));
+  CHECK(curve_csv(curve.points(), asked).find(",ranked_runs,\"Does z=\"\"3 survive?\",") !=
+        std::string::npos);
+}
+
+TEST_CASE("curve: a protocol that is stuck has no downtime, and a value that does not fit has no point") {
+  const auto run = required(start_run(builtin_text("quorum-loss"), {}));
+  Curve curve(required(parse_variations("election_timeout=100ms,60s")), {"raft-prevote"}, 2);
+  while (curve.advance(run->simulation(), 1000)) continue;
+  REQUIRE(curve.points().size() == 1);
+  CHECK(curve.refusal().starts_with("60 s: "));
+  const Protocol<Command>* stuck = find_protocol("raft-prevote");
+  CHECK_FALSE(curve_value(*curve.points()[0].row_of(stuck), {}).exists);
+  CHECK(curve_gaps_text(curve.points(), stuck, {}) == "Raft + PreVote: 2 of 2 stuck at every point.");
 }
 
 }  // namespace paxoscope::test_variation

@@ -36,7 +36,7 @@ bool play_edited(LabModel& lab, LabLoader& loader, const Result<Scenario>& scena
 Outcomes outcomes_before(LabModel& lab, bool joins_previous) {
   if (joins_previous) return lab.subjects.experiment().before();
   lab.subjects.view().player().advance();
-  return outcomes_of(lab.subjects.view().player().story());
+  return ScriptedExperiment(lab.subjects.view().player().story()).outcomes;
 }
 
 void play_to_rest(LabModel& lab, LabLoader& loader, const Result<Scenario>& scenario, bool joins_previous) {

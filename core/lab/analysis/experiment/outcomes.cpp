@@ -3,139 +3,49 @@
 #include <algorithm>
 #include <utility>
 
-#include "analysis/story/cluster_standing.h"
+#include "base/sort_items.h"
 #include "base/text.h"
-#include "engine/run/experiment_script.h"
 #include "engine/run/place_text.h"
+#include "view/describe_text.h"
 
 namespace paxoscope {
 namespace {
 
-class OutcomeFinder {
- public:
-  explicit OutcomeFinder(const Story& story)
-      : story_(story),
-        milestones_(story.account().milestones()),
-        facts_(story.account().finder().replay().facts()),
-        standing_(facts_) {
-    const Scenario& scenario = story.run().simulation()->scenario();
-    for (size_t i = 0; i < scenario.steps.size() && sets_stage(scenario, i); ++i)
-      start_us_ = scenario.steps[i].at_us + 1;
-  }
+bool is_kept_undecided(const StoryOutcome& outcome) {
+  return outcome.topic == StoryOutcome::Topic::entry && outcome.answer == StoryOutcome::Answer::open &&
+         outcome.value != 0;
+}
 
-  Outcomes find() {
-    if (story_.has_violation()) add({.topic = Topic::safety, .answer = Answer::no});
-    if (!story_.catalogue().has_leader()) {
-      add_requests();
-      return std::move(outcomes_);
-    }
-    for (std::span<const Milestone> later = milestones_; !later.empty(); later = later.subspan(1)) {
-      const Milestone& milestone = later.front();
-      if (milestone.time_us < start_us_) continue;
-      if (milestone.stage == Stage::proposed && milestone.entry().kind == EntryName::Kind::command)
-        add_proposal(later);
-      if (milestone.action() != nullptr && milestone.action()->kind == ActionKind::reconfigure)
-        add_change(later);
-    }
-    const bool repeats = story_.steps().back().milestones.front().rest() == Rest::leaders_repeat;
-    add({.topic = Topic::leader,
-         .answer = repeats                 ? Answer::open
-                   : standing_.leader != 0 ? Answer::yes
-                                           : Answer::no,
-         .value = repeats ? 0 : standing_.leader});
-    add_outage(repeats);
-    return std::move(outcomes_);
-  }
-
- private:
-  using Topic = StoryOutcome::Topic;
-  using Answer = StoryOutcome::Answer;
-
-  void add(StoryOutcome outcome) {
-    while (find_outcome(outcomes_, outcome) != nullptr) ++outcome.ordinal;
-    outcomes_.push_back(std::move(outcome));
-  }
-
-  /// `later` begins with the proposal.
-  void add_proposal(std::span<const Milestone> later) {
-    const EntryName& name = later.front().entry();
-    const bool waits = std::any_of(
-        standing_.waiting.begin(), standing_.waiting.end(),
-        [&](const WaitingEntry& one) { return one.name.request == name.request && !one.is_displaced; });
-    StoryOutcome entry{.command = name.label, .answer = waits ? Answer::open : Answer::no};
-    StoryOutcome future{
-        .topic = Topic::future, .command = name.label, .servers = server_bit(later.front().server)};
-    for (const Milestone& milestone : later) {
-      if (milestone.entry().request != name.request) continue;
-      if (milestone.stage == Stage::decided && entry.answer != Answer::yes) {
-        entry.answer = Answer::yes;
-        entry.value = static_cast<int64_t>(milestone.index());
-      }
-      if (milestone.stage == Stage::read_answered && entry.answer != Answer::yes) {
-        entry.topic = Topic::request;
-        entry.answer = Answer::yes;
-      }
-      if (milestone.stage == Stage::future_resolved) future.answer = Answer::yes;
-      if (milestone.stage == Stage::future_cancelled) future.answer = Answer::no;
-      if (milestone.stage == Stage::future_lost) future.answer = Answer::unknown;
-    }
-    const bool has_future =
-        entry.topic == Topic::entry && find_subject(story_.catalogue(), Subject::futures) != nullptr;
-    add(std::move(entry));
-    if (has_future) add(std::move(future));
-  }
-
-  /// `later` begins with the action.
-  void add_change(std::span<const Milestone> later) {
-    StoryOutcome change{.topic = Topic::change, .servers = later.front().action()->groups.front()};
-    for (const Milestone& milestone : later) {
-      if (milestone.servers != change.servers) continue;
-      // Where a stop-sign seals a log, a configuration begins only once that is decided.
-      const bool is_final =
-          milestone.stage ==
-          (facts_.world()->traits().seals_logs ? Stage::configuration_begun : Stage::configuration_committed);
-      if (is_final) change.answer = Answer::yes;
-      if (milestone.stage == Stage::change_abandoned && change.answer == Answer::open)
-        change.answer = Answer::no;
-    }
-    add(std::move(change));
-  }
-
-  void add_requests() {
-    const FutureTable& futures = facts_.world()->futures();
-    for (uint64_t number = futures.first(); number <= futures.made(); ++number) {
-      const FutureRecord& record = futures.at(number);
-      if (record.command.client != 0 || record.made_us < start_us_) continue;
-      add({.topic = Topic::request,
-           .command = std::string(record.command.label()),
-           .answer = record.state == FutureState::resolved ? Answer::yes
-                     : record.settled_us < 0               ? Answer::open
-                                                           : Answer::no});
-    }
-  }
-
-  void add_outage(bool repeats) {
-    const std::span<const DecidingSpan> spans = story_.account().availability().spans_until(INT64_MAX);
-    const bool is_over = !repeats && spans.back().leader != 0;
-    add({.topic = Topic::outage,
-         .answer = is_over ? Answer::yes : Answer::open,
-         .value = is_over ? (summarize_gaps(spans, facts_.now_us()).total_us + 500) / 1000 * 1000 : 0});
-  }
-
-  const Story& story_;
-  const Milestones& milestones_;
-  const ClusterFacts& facts_;
-  ClusterStanding standing_;
-  TimeUs start_us_ = 0;  ///< Earlier proposals have only set the stage.
-  Outcomes outcomes_;
+/// The parts of "Does A's future resolve?" and "A's future resolves".
+struct QuestionWords {
+  std::string subject;
+  bool is_named;          ///< The subject begins with a name or a command, which keeps its case.
+  const char* verb;       ///< In the infinitive. It is null for "to be".
+  std::string rest = {};  ///< It begins with a space.
 };
 
-}  // namespace
-
-Outcomes outcomes_of(const Story& story) {
-  PAXO_ASSERT(story.is_complete() && story.run().simulation() != nullptr);
-  return OutcomeFinder(story).find();
+QuestionWords question_words(const StoryOutcome& question, const Phrases& phrases) {
+  const std::string subject = outcome_subject(question, phrases);
+  switch (question.topic) {
+    case StoryOutcome::Topic::safety:
+      return {"safety", false, nullptr, " violated"};
+    case StoryOutcome::Topic::entry:
+      return {subject, true, "survive"};
+    case StoryOutcome::Topic::request:
+      return {subject, true, nullptr, " answered"};
+    case StoryOutcome::Topic::future:
+      return {subject, true, "resolve"};
+    case StoryOutcome::Topic::change:
+      return {"t" + subject.substr(1), false, "take", " effect"};
+    case StoryOutcome::Topic::leader:
+      return {phrases.name(static_cast<ServerId>(question.value)), true, "lead", " in the end"};
+    case StoryOutcome::Topic::outage:
+      break;
+  }
+  return {"the cluster", false, "recover"};
 }
+
+}  // namespace
 
 const StoryOutcome* find_outcome(const Outcomes& outcomes, const StoryOutcome& wanted) {
   const auto found = std::find_if(outcomes.begin(), outcomes.end(),
@@ -172,6 +82,7 @@ std::string outcome_text(const StoryOutcome& outcome, const Phrases& phrases) {
                                        {"in effect", "abandoned", "unfinished", ""},
                                        {"", "nobody", "always changing", ""},
                                        {"", "", "endless", ""}};
+  if (is_kept_undecided(outcome)) return concat("undecided, but kept at index ", outcome.value);
   if (outcome.answer == StoryOutcome::Answer::yes) {
     if (outcome.topic == StoryOutcome::Topic::entry)
       return concat(phrases.words.final, " at index ", outcome.value);
@@ -191,6 +102,52 @@ std::vector<std::string> describe_changes(const Outcomes& before, const Outcomes
       sentences.push_back(
           concat(outcome_subject(outcome, phrases), " is ", outcome_text(outcome, phrases), " now."));
   return sentences;
+}
+
+Outcomes questions_among(const Outcomes& outcomes) {
+  using Topic = StoryOutcome::Topic;
+  // After a violation, even a decided entry may be lost.
+  if (const StoryOutcome* violation = find_outcome(outcomes, {.topic = Topic::safety})) return {*violation};
+  Outcomes questions = outcomes;
+  std::erase_if(questions, [](const StoryOutcome& one) {
+    const bool is_yes = one.answer == StoryOutcome::Answer::yes;
+    return (one.topic == Topic::leader && !is_yes) ||
+           (one.topic == Topic::outage && is_yes && one.value == 0);
+  });
+  sort_items(questions,
+             [](const StoryOutcome& one, const StoryOutcome& other) { return one.topic < other.topic; });
+  return questions;
+}
+
+size_t first_question(const Outcomes& questions) {
+  size_t position = 0;
+  while (position + 1 < questions.size() && questions[position + 1].topic == questions[0].topic) ++position;
+  return position;
+}
+
+bool affirms(const Outcomes& outcomes, const StoryOutcome& question) {
+  const StoryOutcome* found = find_outcome(outcomes, question);
+  if (found == nullptr || question.topic == StoryOutcome::Topic::safety) return found != nullptr;
+  if (is_kept_undecided(*found)) return true;
+  return found->answer == StoryOutcome::Answer::yes &&
+         (question.topic != StoryOutcome::Topic::leader || found->value == question.value);
+}
+
+std::string question_text(const StoryOutcome& question, const Phrases& phrases) {
+  const QuestionWords words = question_words(question, phrases);
+  return words.verb == nullptr ? concat("Is ", words.subject, words.rest, "?")
+                               : concat("Does ", words.subject, " ", words.verb, words.rest, "?");
+}
+
+std::string answer_text(const StoryOutcome& question, bool is_yes, const Phrases& phrases) {
+  const QuestionWords words = question_words(question, phrases);
+  if (words.verb == nullptr) return concat(words.subject, is_yes ? " is" : " is not", words.rest);
+  return concat(words.subject, is_yes ? " " : " does not ", words.verb, is_yes ? "s" : "", words.rest);
+}
+
+std::string answer_sentence(const StoryOutcome& question, bool is_yes, const Phrases& phrases) {
+  std::string words = answer_text(question, is_yes, phrases);
+  return question_words(question, phrases).is_named ? words : capital(std::move(words));
 }
 
 }  // namespace paxoscope

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "analysis/story/phrases.h"
-#include "analysis/story/story.h"
 
 namespace paxoscope {
 
@@ -22,8 +21,9 @@ struct StoryOutcome {
   uint32_t ordinal = 0;      ///< Counts the earlier outcomes with the same topic, command and servers.
 
   Answer answer = Answer::open;
-  int64_t value =
-      0;  ///< A decided entry's index, the leader, or all outages in microseconds, rounded to milliseconds.
+  /// The leader, all outages in microseconds rounded to milliseconds, or an entry's index. An undecided entry
+  /// has one if it is kept: it is in the leader's log, or without a leader in most logs.
+  int64_t value = 0;
 
   bool operator==(const StoryOutcome&) const = default;
   [[nodiscard]] bool is_about_same(const StoryOutcome& other) const {
@@ -34,10 +34,6 @@ struct StoryOutcome {
 
 using Outcomes = std::vector<StoryOutcome>;
 
-/// Returns what became of each proposal and change of members since the stage was set, who leads at rest, and
-/// for how long no leader could decide. Safety is listed only if it is violated. The story must be a
-/// simulation's, and complete.
-Outcomes outcomes_of(const Story& story);
 /// Returns the outcome that is about the same as `wanted`, or null.
 const StoryOutcome* find_outcome(const Outcomes& outcomes, const StoryOutcome& wanted);
 
@@ -47,5 +43,23 @@ std::string outcome_text(const StoryOutcome& outcome, const Phrases& phrases);
 /// Returns a sentence for each outcome that `before` has too, but with another answer or value.
 std::vector<std::string> describe_changes(const Outcomes& before, const Outcomes& now,
                                           const Phrases& phrases);
+
+// An outcome of the user's run is also a question that any other run answers with yes or no.
+
+/// Returns the outcomes that are worth asking about, the most telling first.
+Outcomes questions_among(const Outcomes& outcomes);
+/// Returns the position of the one to ask first: the latest of the first topic. There must be one.
+size_t first_question(const Outcomes& questions);
+/// Returns whether a run that has ended with `outcomes` answers `question` with yes.
+bool affirms(const Outcomes& outcomes, const StoryOutcome& question);
+inline bool is_affirmed(const StoryOutcome& question) {
+  return affirms({question}, question);
+}
+/// Returns "Does z=3 survive?"
+std::string question_text(const StoryOutcome& question, const Phrases& phrases);
+/// Returns "z=3 survives" or "z=3 does not survive". Only a name or a command begins with a capital.
+std::string answer_text(const StoryOutcome& question, bool is_yes, const Phrases& phrases);
+/// Returns the same as the start of a sentence.
+std::string answer_sentence(const StoryOutcome& question, bool is_yes, const Phrases& phrases);
 
 }  // namespace paxoscope

@@ -25,10 +25,9 @@ ToldStep tell_step_of(const Run& run, const Story& story, const StoryStep& step,
   return tell_step(story, step, {seen, narration, view, report ? &*report : nullptr, &repair});
 }
 
-Result<ToldStory> tell_story(const Run& original, TimeUs until_us, uint64_t until_event) {
+Result<std::unique_ptr<Run>> played_for_story(const Run& original, TimeUs until_us) {
   const ProtocolInfo& protocol = original.simulation().protocol().info();
-  const SubjectCatalogue* catalogue = protocol.subjects;
-  if (catalogue == nullptr) {
+  if (protocol.subjects == nullptr) {
     std::vector<std::string> names;
     for (const Protocol<Command>* other : protocols())
       if (const ProtocolInfo& info = other->info(); info.subjects != nullptr && info.family() == info.id)
@@ -37,8 +36,8 @@ Result<ToldStory> tell_story(const Run& original, TimeUs until_us, uint64_t unti
   }
   RunOptions options = original.options();
   options.right = RightSide{kNobody};
-  const auto created = Run::create(original.scenario(), options);
-  if (!created) return tl::unexpected<Error>(created.error());
+  auto created = Run::create(original.scenario(), options);
+  if (!created) return created;
   Run& run = **created;
   if (const Result<void> loaded = run.load_journal(original.journal()); !loaded)
     return tl::unexpected<Error>(loaded.error());
@@ -47,8 +46,15 @@ Result<ToldStory> tell_story(const Run& original, TimeUs until_us, uint64_t unti
   until_us = std::min(until_us, run.end_us());
   for (uint64_t before = UINT64_MAX; std::exchange(before, run.event()) != run.event();)
     run.run_until(until_us);
+  return created;
+}
+
+Result<ToldStory> tell_story(const Run& original, TimeUs until_us, uint64_t until_event) {
+  const auto played = played_for_story(original, until_us);
+  if (!played) return tl::unexpected<Error>(played.error());
+  Run& run = **played;
   const uint64_t last_event = std::min(run.event(), until_event);
-  Story story(run.simulation(), *catalogue);
+  Story story(run.simulation(), *run.simulation().protocol().info().subjects);
   story.advance();
 
   ToldStory told;

@@ -1,23 +1,38 @@
 #include "analysis/sweep/seed_run.h"
 
-#include <algorithm>
+#include <map>
 #include <utility>
+#include <vector>
 
 #include "analysis/availability/run_ending.h"
+#include "analysis/metrics/metrics.h"
 #include "engine/run/place_text.h"
-#include "engine/run/properties/scores.h"
 #include "engine/run/simulation.h"
 
 namespace paxoscope {
+namespace {
 
-SeedRun::SeedRun(const Protocol<Command>& protocol, const Scenario& scenario, uint64_t seed)
+TimeUs median_latency_us(const History& history) {
+  std::map<uint64_t, TimeUs> invoked_us;
+  std::vector<int64_t> latencies_us;
+  for (uint64_t position = 1; position <= history.length(); ++position) {
+    const HistoryEvent& event = history.at(position);
+    const uint64_t operation = uint64_t{event.command.client} << 32U | event.command.number;
+    if (event.kind == HistoryEventKind::invoked) invoked_us[operation] = event.time_us;
+    if (event.kind == HistoryEventKind::ok) latencies_us.push_back(event.time_us - invoked_us[operation]);
+    if (event.ends()) invoked_us.erase(operation);
+  }
+  return spread_of(std::move(latencies_us)).median;
+}
+
+}  // namespace
+
+SeedRun::SeedRun(const Protocol<Command>& protocol, const Scenario& scenario, uint64_t seed,
+                 bool finds_outcomes)
     : scenario_(scenario),
-      state_(protocol, scenario, *disabled_rules(protocol.info(), scenario, {}), seed, Side::left, false),
+      run_(protocol, scenario, *disabled_rules(protocol.info(), scenario, {}), seed),
       result_{.seed = seed} {
-  for (size_t i = 0; i < scenario.steps.size(); ++i)
-    if (scenario.steps[i].when.kind != ConditionKind::none || scenario.steps[i].after_events > 0)
-      placed_steps_ = i + 1;
-  play_initial_event(state_, scenario, nullptr);
+  if (finds_outcomes) watch_.emplace(state_, scenario);
 }
 
 bool SeedRun::advance(uint64_t max_events) {
@@ -40,32 +55,10 @@ bool SeedRun::advance(uint64_t max_events) {
 }
 
 bool SeedRun::play_next() {
-  World& world = state_.world;
-  if (state_.checker.violated() || world.event() >= kMaxRunEvents) return false;
-  const TimeUs next_us = world.next_event_us(),
-               due_us = state_.director.due_us(world.now_us(), state_.progress);
-  if (state_.director.reached().size() < placed_steps_ || (due_us >= 0 && (next_us < 0 || due_us <= next_us)))
-    return play_event(state_, scenario_, scenario_.duration_us, {}, [](RunRecorder&) { return false; })
-        .has_value();
-  if (next_us < 0 || next_us > scenario_.duration_us) return false;
-  play_quickly();
+  if (state_.checker.violated() || !run_.play_next(scenario_.duration_us, watch_ ? &*watch_ : nullptr))
+    return false;
+  if (watch_) watch_->observe(state_);
   return true;
-}
-
-void SeedRun::play_quickly() {
-  World& world = state_.world;
-  world.step();
-  state_.chosen.look(world);
-  state_.checker.after_event(world, state_.chosen);
-  state_.downtime.observe(world, false, state_.progress.is_disturbed());
-  for (size_t i = 0; i < state_.known.size(); ++i) {
-    const World::Host& host = world.hosts()[i];
-    if (host.id != world.touched()) continue;
-    const Epoch leads = host.server ? host.facts.leads : Epoch{};
-    if (std::exchange(state_.known[i].leads, leads) != leads && leads &&
-        !is_placeholder_leader(world, host.id))
-      state_.progress.leads(host.id, leads.number);
-  }
 }
 
 TimeUs SeedRun::end_us() const {
@@ -77,6 +70,8 @@ void SeedRun::measure() {
   result_.downtime_us = state_.downtime.downtime_us(end_us());
   result_.leader_changes = state_.progress.elected_leader_changes();
   result_.last_event = state_.world.event();
+  result_.latency_us = median_latency_us(state_.world.history());
+  if (watch_) result_.outcomes = watch_->outcomes(state_);
   const auto refuse = [&](const Action& action, const std::string& reason) {
     if (result_.refused_actions++ == 0)
       result_.first_refusal = failure_sentence(action, reason, scenario_.world.names);
@@ -93,8 +88,9 @@ void SeedRun::measure() {
   }
 }
 
-SeedResult play_seed(const Protocol<Command>& protocol, const Scenario& scenario, uint64_t seed) {
-  SeedRun run(protocol, scenario, seed);
+SeedResult play_seed(const Protocol<Command>& protocol, const Scenario& scenario, uint64_t seed,
+                     bool finds_outcomes) {
+  SeedRun run(protocol, scenario, seed, finds_outcomes);
   while (run.advance(UINT64_MAX)) continue;
   return run.result();
 }

@@ -1,4 +1,4 @@
-// Plays one seed of a script for its outcome alone, which is several times faster than a Run.
+// Plays one seed of a sweep, and measures it.
 #pragma once
 
 #include <cstdint>
@@ -7,7 +7,8 @@
 
 #include "analysis/availability/progress_check.h"
 #include "analysis/availability/run_outcome.h"
-#include "engine/run/run_state.h"
+#include "analysis/experiment/outcome_watch.h"
+#include "engine/run/quick_run.h"
 
 namespace paxoscope {
 
@@ -24,6 +25,8 @@ struct SeedResult {
   std::string first_refusal = {};  ///< A sentence about the first of them.
   bool truncated = false;          ///< The run reached its limit of events or of client history.
   bool is_inconclusive = false;    ///< The outcome rests on a trial run that reached its limit of events.
+  TimeUs latency_us = 0;           ///< The median of the operations that succeeded, or 0 if none did.
+  Outcomes outcomes = {};          ///< Empty unless they were asked for.
 
   bool operator==(const SeedResult&) const = default;
 };
@@ -31,8 +34,11 @@ struct SeedResult {
 /// Plays the same events as a Run, up to the scenario's end or the first violation.
 class SeedRun {
  public:
-  /// `scenario` must outlive this object, and no condition in it may be about a rule or a message.
-  SeedRun(const Protocol<Command>& protocol, const Scenario& scenario, uint64_t seed);
+  /// `scenario` must outlive this object.
+  SeedRun(const Protocol<Command>& protocol, const Scenario& scenario, uint64_t seed,
+          bool finds_outcomes = false);
+  SeedRun(const SeedRun&) = delete;
+  SeedRun& operator=(const SeedRun&) = delete;
 
   /// Plays up to `max_events` more events. Returns false when the result is complete.
   bool advance(uint64_t max_events);
@@ -41,18 +47,18 @@ class SeedRun {
  private:
   /// Returns false at the end of the run.
   bool play_next();
-  /// Plays the simulator's next event, and follows only what the result needs.
-  void play_quickly();
   [[nodiscard]] TimeUs end_us() const;
   void measure();
 
   const Scenario& scenario_;
-  RunState state_;
-  size_t placed_steps_ = 0;  ///< No later step has a condition, so the script needs to watch no more events.
+  QuickRun run_;
+  const RunState& state_ = run_.state();
+  std::optional<OutcomeWatch> watch_;
   std::optional<ProgressCheck> check_;
   SeedResult result_;
 };
 
-SeedResult play_seed(const Protocol<Command>& protocol, const Scenario& scenario, uint64_t seed);
+SeedResult play_seed(const Protocol<Command>& protocol, const Scenario& scenario, uint64_t seed,
+                     bool finds_outcomes = false);
 
 }  // namespace paxoscope

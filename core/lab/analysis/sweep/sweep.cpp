@@ -13,8 +13,12 @@ Sweep::Sweep(SweepPlan plan) : plan_(std::move(plan)), rows_(plan_.scenario.prot
 
 bool Sweep::advance(uint64_t max_events) {
   if (!is_running()) return false;
-  if (!playing_)
-    playing_.emplace(*rows_[current_seed_.size()].protocol, plan_.scenario, finished_seeds() + 1);
+  if (!playing_) {
+    const uint64_t seed = finished_seeds() + 1;
+    if (plan_.is_varied && current_seed_.empty()) phased_ = with_phase_of_seed(plan_.scenario, seed);
+    playing_.emplace(*rows_[current_seed_.size()].protocol, plan_.is_varied ? phased_ : plan_.scenario, seed,
+                     plan_.is_varied);
+  }
   if (playing_->advance(max_events)) return true;
   current_seed_.push_back(playing_->result());
   playing_.reset();

@@ -33,6 +33,7 @@ class Sweep {
   SweepPlan plan_;
   std::vector<SweepRow> rows_;
   std::vector<SeedResult> current_seed_;  ///< The results of the protocols that have finished it.
+  Scenario phased_;                       ///< What a varied plan plays for the current seed.
   std::optional<SeedRun> playing_;
 };
 

@@ -31,6 +31,7 @@ bool fits_any_run(const Action& action) {
     case ActionKind::drop:
     case ActionKind::duplicate:
     case ActionKind::delay:
+    case ActionKind::reseed:  // It would give all seeds the same delays.
       return false;
     default:
       return action.kind != ActionKind::propose || action.amount == 0;
@@ -102,7 +103,7 @@ void use_standard_clients(WorldConfig& world) {
 }
 
 /// Sets the steps and the duration.
-void schedule_actions(RunDigest& digest, Scenario& scenario) {
+void schedule_actions(RunDigest& digest, Scenario& scenario, bool keeps_setup) {
   const TimeUs timeout_us = scenario.world.election_timeout_us;
   TimeUs last_us = kTimeoutsBeforeFaults * timeout_us, recovery_us = kTimeoutsAfterFaults * timeout_us;
   TimeUs shift_us = 0;
@@ -120,7 +121,7 @@ void schedule_actions(RunDigest& digest, Scenario& scenario) {
     ScenarioStep& step = placed.step;
     if (step.at_us >= 0) step.at_us += shift_us;
     last_us = std::max(last_us, std::max(placed.time_us + shift_us, step.at_us));
-    step.author = StepAuthor::script;
+    if (step.author != StepAuthor::setup || !keeps_setup) step.author = StepAuthor::script;
     step.after_events = 0;  // With jitter, events do not share their times.
     Action& action = step.actions.front();
     action.hold_us = 0;
@@ -213,7 +214,7 @@ Result<SweepPlan> plan_sweep(const Simulation& simulation, std::string_view want
   if (world.jitter_permille == 0 && world.latency.min_us == world.latency.max_us)
     world.jitter_permille = kAddedJitterPermille;
   if (!digest.has_workload) use_standard_clients(world);
-  schedule_actions(digest, scenario);
+  schedule_actions(digest, scenario, variation != nullptr);
   if (scenario.duration_us > kMaxScenarioDurationUs)
     return fail(concat("Testing this run would take more than ", kMaxScenarioDurationUs / 1'000'000,
                        " s of simulated time. Shorten the election timeout, the flapping or the script."));
@@ -222,7 +223,9 @@ Result<SweepPlan> plan_sweep(const Simulation& simulation, std::string_view want
                                        ? fail("no protocol with a log can start from its initial state")
                                        : write_loadable_scenario(scenario);
   if (!text) return fail(concat("This run cannot be tested on all protocols: ", text.error().text, "."));
-  return load_sweep(*text, kDefaultSweepSeeds, digest.omitted_actions);
+  Result<SweepPlan> plan = load_sweep(*text, kDefaultSweepSeeds, digest.omitted_actions);
+  if (plan) plan->is_varied = variation != nullptr;
+  return plan;
 }
 
 std::string sweep_link(const SweepPlan& plan) {

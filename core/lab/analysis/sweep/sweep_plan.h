@@ -19,6 +19,8 @@ struct SweepPlan {
   Scenario scenario;
   uint32_t seeds = kDefaultSweepSeeds;
   uint32_t omitted_actions = 0;  ///< Those that fit only one run, or that the script never reached.
+  /// It is a point of a curve. Each seed plays with_phase_of_seed(), and finds its outcomes.
+  bool is_varied = false;
 };
 
 /// Returns whether every comparison includes the protocol: it replicates a log on disk, and needs a majority.

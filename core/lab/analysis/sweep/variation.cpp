@@ -6,12 +6,13 @@
 #include <set>
 #include <utility>
 
-#include "base/quantity.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "engine/file/setup_edit.h"
 #include "engine/run/experiment_script.h"
+#include "engine/run/place_text.h"
 #include "world/action_text.h"
+#include "world/placement.h"
 
 namespace paxoscope {
 namespace {
@@ -84,12 +85,15 @@ void estimate_times(PlacedActions& actions, const PlacedActions& earlier, TimeUs
 }
 
 Result<void> vary_action_time(const Variation& variation, PlacedActions& actions) {
-  if (variation.action == 1) return fail("the first action has no earlier one to be timed from");
-  if (variation.action == 0 || variation.action > actions.size())
-    return fail(concat("the experiment has ", quantity(actions.size(), "action")));
-  const size_t position = variation.action - 1;
-  copy_place({}, actions[position].step);
-  actions[position].step.after_us = variation.value;
+  const auto varied = std::find_if(actions.begin(), actions.end(), [&](const PlacedAction& one) {
+    return one.number != 0 && one.number == variation.action;
+  });
+  if (varied == actions.end())
+    return fail(concat("it has no action ", variation.action, " that every run can perform"));
+  if (varied == actions.begin() || variation.action == 1)
+    return fail("the first action has no earlier one to be timed from");
+  copy_place({}, varied->step);
+  varied->step.after_us = variation.value;
   return {};
 }
 
@@ -147,6 +151,69 @@ std::string variation_column(const Variation& variation) {
 
 std::string variation_cell(const Variation& variation) {
   return action_text::decimal(variation.value, varied_setting(variation).column_unit, 3);
+}
+
+std::string variation_title(const Variation& variation) {
+  constexpr const char* kTitles[] = {"election timeout", "latency", "message loss", "number of servers",
+                                     "delay of action "};
+  return concat(kTitles[static_cast<size_t>(variation.setting)],
+                variation.setting == Variation::Setting::action ? concat(variation.action) : "");
+}
+
+std::string variation_label(const Variation& variation) {
+  return varied_setting(variation).column_unit == 1000 ? delay_text(variation.value)
+                                                       : variation_value_text(variation);
+}
+
+std::vector<Variation> variable_settings(const WorldConfig& world, const PlacedActions& actions) {
+  using Setting = Variation::Setting;
+  std::vector<Variation> settings = {{Setting::election_timeout, world.election_timeout_us},
+                                     {Setting::latency, usual_latency_us(world)},
+                                     {Setting::loss, world.loss_permille},
+                                     {Setting::servers, std::ssize(world.servers)}};
+  TimeUs previous_us = 0;
+  for (const PlacedAction& placed : actions) {
+    if (placed.step.is_off || !placed.failure.empty()) continue;
+    const TimeUs gap_us = placed.time_us - std::exchange(previous_us, placed.time_us);
+    if (placed.number > 1) settings.push_back({Setting::action, gap_us, placed.number});
+  }
+  return settings;
+}
+
+std::vector<Variation> variations_around(const Variation& own, const WorldConfig& world) {
+  constexpr size_t kValues = 6;
+  const TimeUs latency_us = usual_latency_us(world), timeout_us = world.election_timeout_us;
+  std::set<int64_t> values = {own.value};
+  const auto add_doublings = [&](TimeUs min_us, size_t max_halvings) {
+    for (TimeUs time_us = own.value / 2; time_us >= min_us && values.size() <= max_halvings; time_us /= 2)
+      values.insert(time_us >= 5'000 ? time_us / 1000 * 1000 : time_us);
+    for (TimeUs time_us = 2 * own.value; values.size() < kValues && time_us <= kMaxVariedTimeUs; time_us *= 2)
+      values.insert(time_us);
+  };
+  switch (own.setting) {
+    case Variation::Setting::election_timeout:
+      add_doublings(std::max<TimeUs>(latency_us, 2'000), kValues - 1);
+      break;
+    case Variation::Setting::latency:
+      add_doublings(100, 1);
+      break;
+    case Variation::Setting::loss:
+      values.insert({0, 10, 50, 100, 200, 400});
+      break;
+    case Variation::Setting::servers:
+      values.insert({3, 4, 5, 7, 9});
+      break;
+    case Variation::Setting::action:
+      if (own.value < timeout_us / 2)
+        values.insert({0, latency_us / 2, latency_us, 3 * latency_us / 2, 2 * latency_us, 4 * latency_us});
+      else
+        values.insert({0, timeout_us / 2, timeout_us, 2 * timeout_us, 4 * timeout_us});
+      break;
+  }
+  std::vector<Variation> variations;
+  variations.reserve(values.size());
+  for (const int64_t value : values) variations.push_back({own.setting, value, own.action});
+  return variations;
 }
 
 Result<void> apply_variation(const Variation& variation, WorldConfig& world, PlacedActions& actions) {

@@ -20,8 +20,9 @@ struct Variation {
   Setting setting = Setting::election_timeout;
   /// In microseconds, permille or servers. For an action, it is the time since the previous one.
   int64_t value = 0;
-  size_t action = 0;  ///< With Setting::action: its number in the sweep, from 1.
+  size_t action = 0;  ///< With Setting::action: its PlacedAction::number.
 
+  bool operator==(const Variation&) const = default;
   /// The user's clients were made for one timeout and one cluster, and would measure others badly.
   [[nodiscard]] bool needs_standard_clients() const {
     return setting == Setting::election_timeout || setting == Setting::servers;
@@ -36,6 +37,16 @@ std::string variation_value_text(const Variation& variation);
 /// The same for a spreadsheet: "election_timeout_ms" and "25".
 std::string variation_column(const Variation& variation);
 std::string variation_cell(const Variation& variation);
+
+/// Returns "election timeout" or "time before action 2".
+std::string variation_title(const Variation& variation);
+/// Returns "25 ms", "2.5%" or "5".
+std::string variation_label(const Variation& variation);
+
+/// Returns each setting of the experiment that can be varied, with its present value.
+std::vector<Variation> variable_settings(const WorldConfig& world, const PlacedActions& actions);
+/// Returns about six telling values, ascending. One of them is `own`.
+std::vector<Variation> variations_around(const Variation& own, const WorldConfig& world);
 
 /// Changes the setup, and adapts the actions to it. An action's `time_us` becomes an estimate that errs on
 /// the late side.

@@ -153,8 +153,8 @@ std::vector<ScenarioStep> script_of(std::span<const PlacedAction> actions) {
     const ScenarioStep& step = placed.step;
     ScenarioStep* last = steps.empty() ? nullptr : &steps.back();
     if (last == nullptr || !follows_previous(step) || step.after_us > 0 || step.after_events > 0 ||
-        last->author != step.author || last->is_off != step.is_off || !last->title.empty() ||
-        last->actions.size() + step.actions.size() > kMaxStepActions) {
+        last->author != step.author || last->is_off != step.is_off || last->side != step.side ||
+        !last->title.empty() || last->actions.size() + step.actions.size() > kMaxStepActions) {
       steps.push_back(step);
       continue;
     }

@@ -90,6 +90,9 @@ class ActionPlacer final : private Recorder {
       if (insertion_ && insertion_->after_event <= state_.world.event()) insert();
     } while (awaits_action() && play_event());
     add_unreached_steps();
+    size_t number = 0;
+    for (PlacedAction& placed : actions_)
+      if (placed.is_listed()) placed.number = ++number;
     return std::move(actions_);
   }
 
@@ -266,6 +269,7 @@ class ActionPlacer final : private Recorder {
       write_ = step.actions[0].text;
     has_begun_ |= step.author != StepAuthor::setup;
     actions_.push_back({std::move(step), moment.event, moment.time_us});
+    actions_.back().pauses = state_.director.moments();
     previous_ = moment;
     simulated_by_previous_ = simulated_;
   }

@@ -22,6 +22,8 @@ struct PlacedAction {
   std::vector<Action> portable = {};
   /// For a user's partition that has healed no link: the cut that heals none in any run.
   std::optional<Action> cut = {};
+  size_t number = 0;    ///< Its number in the list, from 1. It is 0 unless the action is listed.
+  uint64_t pauses = 0;  ///< How many of the events before it are a lesson's pauses, which a script lacks.
 
   [[nodiscard]] const Action& action() const { return step.actions.front(); }
   [[nodiscard]] bool is_listed() const { return step.author != StepAuthor::setup && !step.actions.empty(); }

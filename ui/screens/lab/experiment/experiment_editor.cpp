@@ -52,7 +52,7 @@ void ExperimentEditor::refresh(const StoryPlayer& player, const SideNames& names
   if (verdict_ && player.events() != verdict_events_) verdict_.reset();
   if (!columns_.empty() || !player.is_complete()) return;
   for (size_t side = 0; side < player.sides(); ++side)
-    columns_.push_back({player.sides() == 2 ? names[side] : "Now", outcomes_of(player.story(side)),
+    columns_.push_back({player.sides() == 2 ? names[side] : "Now", ScriptedExperiment(player.story(side)).outcomes,
                         phrases_of(player.story(side).run())});
   if (before_ && player.sides() == 1) describe_edit(player);
 }

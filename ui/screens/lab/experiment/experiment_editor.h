@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "analysis/experiment/action_track.h"
-#include "analysis/experiment/outcomes.h"
+#include "analysis/experiment/scripted_experiment.h"
 #include "analysis/story/comparison_outcome.h"
 #include "analysis/story/step_text.h"
 #include "ui/kit/command.h"
