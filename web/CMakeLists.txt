@@ -37,7 +37,7 @@ function(paxoscope_module name)
 endfunction()
 
 file(GLOB binding_sources CONFIGURE_DEPENDS *.cpp)
-paxoscope_join(binding_sources web_bindings bindings.cpp engine.cpp metrics.cpp progress.cpp story.cpp)
+paxoscope_join(binding_sources web_bindings bindings.cpp engine.cpp metrics.cpp progress.cpp questions.cpp story.cpp)
 file(GLOB app_sources CONFIGURE_DEPENDS app/*.cpp)
 paxoscope_join(app_sources web_app)
 file(GLOB engine_sources CONFIGURE_DEPENDS engine/*.cpp)

@@ -47,6 +47,8 @@ EMSCRIPTEN_BINDINGS(paxoscope) {
       .function("summary", &Engine::summary)
       .function("progress", &Engine::progress)
       .function("story", &Engine::story)
+      .function("odds", &Engine::odds)
+      .function("vary", &Engine::vary)
       .function("metrics", &Engine::metrics)
       .function("script", &Engine::script)
       .function("madeSource", &Engine::made_source)

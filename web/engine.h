@@ -57,6 +57,10 @@ class Engine {
   emscripten::val progress();
   /// Tells the whole run on a copy. Returns its steps or {error}.
   emscripten::val story();
+  /// Returns what `paxoscope run --odds --json` has under `odds`, or {error}.
+  emscripten::val odds();
+  /// `values` is as for `--vary`, and `protocols` has IDs with commas between. Returns {rows, csv} or {error}.
+  emscripten::val vary(const std::string& values, const std::string& protocols, double seeds);
   /// Measures the whole run on a copy. Returns {series, csv} or {error}.
   emscripten::val metrics(double window_us, double seeds);
   /// {scenario, protocol, seed, off, event, timeUs, journal, right, rightSeed, rightOff, stateHash}: what a permalink and the page need.

@@ -562,6 +562,43 @@ export interface StoryStep {
   repeats: boolean;
 }
 
+/** An element of the `odds` member of `paxoscope run --odds --json`. */
+export interface Odds {
+  question: string;
+  answer: 'yes' | 'no';
+  headline: string;
+  reason: string;
+  /** What differs between the futures. */
+  method: string;
+  /** Of `runs` other futures from each step, `same` give the same answer. Performing `reseed` with `other_seed` there gives the other. */
+  steps: {event: number; label: string; runs: number; same: number; other_seed: number | null; settles: boolean}[];
+  /** The edits that give the other answer, with the run's seed and `changed` of `runs` others. `scenario` is the edited file. */
+  changes: {text: string; evidence: string; runs: number; changed: number; scenario: string}[];
+  /** What was tried, and which actions did not matter. */
+  search: string;
+}
+
+/** A line of `paxoscope table --vary --json`, without its link. A figure is null if its run has none. */
+export interface CurveRow {
+  setting: string;
+  /** In microseconds, permille or servers. */
+  value: number;
+  protocol: string;
+  name: string;
+  seeds: number;
+  worst_outcome: 'recovers' | 'unstable' | 'stuck' | 'unsafe' | 'incomplete';
+  worst_seed: number;
+  outcomes: Record<'recovers' | 'unstable' | 'stuck' | 'unsafe', number>;
+  incomplete_seeds: number;
+  not_performed?: string;
+  downtime_us: Record<'min' | 'median' | 'max', number | null>;
+  leader_changes: Record<'min' | 'median' | 'max', number | null>;
+  /** These two are medians. */
+  leaderless_us: number | null;
+  latency_us: number | null;
+  questions: {question: string; runs: number; yes: number}[];
+}
+
 /** The `progress` member of `paxoscope run --json`. Times count from the start of the trial run. */
 export interface Progress {
   verdict: 'available' | 'recovering' | 'unstable' | 'stuck';
@@ -707,6 +744,10 @@ export declare class Simulation {
   progress(): Progress;
   /** Tells the story of the whole run, and leaves the run where it is. Throws for a protocol without step-by-step views. */
   story(): StoryStep[];
+  /** Says of each outcome whether it was luck, and what would have changed it. It plays copies, and throws as `story` does. */
+  odds(): Odds[];
+  /** Plays the experiment with each of `values`, such as `'election_timeout=25ms,50ms'`. By default it compares all protocols, with 20 seeds. */
+  vary(values: string, options?: {protocols?: string[]; seeds?: number}): {rows: CurveRow[]; csv: string};
   /** Measures latency and throughput over the whole run. It simulates a copy, so the run stays where it is. */
   metrics(options?: MetricsOptions): Metrics;
   position(): Position;

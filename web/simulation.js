@@ -225,6 +225,14 @@ export function simulationClass(module) {
     story() {
       return unwrap(this.#alive.story());
     }
+    /** Says of each outcome whether it was luck, and what would have changed it. */
+    odds() {
+      return unwrap(this.#alive.odds());
+    }
+    /** Plays the experiment with each of `values`, such as 'election_timeout=25ms,50ms'. */
+    vary(values, {protocols = [], seeds = 20} = {}) {
+      return unwrap(this.#alive.vary(String(values), String(protocols), Number(seeds)));
+    }
     /** Measures the whole run on a copy, whatever its position. */
     metrics({windowUs = 500_000, seeds = 1} = {}) {
       return unwrap(this.#alive.metrics(Number(windowUs), Number(seeds)));

@@ -37,6 +37,7 @@ struct RunArguments {
   std::string compare;  ///< A second protocol.
   bool answers = false;
   bool story = false;
+  bool odds = false;
 };
 int run(const RunArguments& arguments);
 

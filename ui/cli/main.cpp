@@ -93,6 +93,7 @@ void describe_run(CLI::App& command, RunArguments& to) {
   command.add_flag("--answers", to.answers,
                    "Print who can win and what can still be committed, lost or chosen: for typed logs at the start, otherwise where the run stops.");
   command.add_flag("--story", to.story, "Print the run's story: the steps at which the lab's Next stops, each with its reason.");
+  command.add_flag("--odds", to.odds, "For each outcome of the whole experiment, print whether it was luck, and what would have changed it.");
   command.add_flag("--print-link", to.print_link, "Print a link that opens this run at its last event.");
   command.add_flag("--json", to.json, kJsonHelp);
   command.add_option("--trace", to.trace, "Write a trace of the run's events to this file.");

@@ -15,6 +15,7 @@
 #include "ui/cli/reports/run_answers.h"
 #include "ui/cli/reports/run_metrics.h"
 #include "ui/cli/reports/run_progress.h"
+#include "ui/cli/run_odds.h"
 #include "ui/cli/run_story.h"
 #include "engine/file/warnings.h"
 #include "engine/link/link.h"
@@ -196,6 +197,8 @@ int run_one(const RunArguments& arguments, Opened opened) {
   const Result<ExperimentOptions> measuring = arguments.metrics.empty() ? ExperimentOptions{} : metrics_options(arguments, opened);
   if (!measuring) return bad_input(measuring.error().text);
   if (const Result<ToldStory> story = arguments.story ? tell_story(run, 0) : ToldStory(); !story) return bad_input("--story: " + story.error().text);
+  const auto odds = arguments.odds ? report_odds(run) : std::vector<OddsReport>();
+  if (!odds) return bad_input("--odds: " + odds.error().text);
   const auto trace_file = claim_run_output("--trace", arguments.trace, native::OutputKind::simulated_trace, {arguments.file, arguments.metrics});
   if (!trace_file) return bad_input(trace_file.error().text);
   const auto metrics_file = claim_run_output("--metrics", arguments.metrics, native::OutputKind::metrics, {arguments.file});
@@ -220,6 +223,7 @@ int run_one(const RunArguments& arguments, Opened opened) {
   if (arguments.json) {
     if (!series->empty()) json["metrics"] = metrics_json(*series);
     if (arguments.story) json["story"] = story_json(*story_so_far(opened));
+    if (arguments.odds) json["odds"] = odds_json<Json>(*odds);
     say(json_line(json));
   } else {
     print_text(run.scenario(), summary, progress_lines(run.simulation()));
@@ -227,6 +231,7 @@ int run_one(const RunArguments& arguments, Opened opened) {
     if (arguments.print_link) say("  ", json["link"].get<std::string>());
     for (const std::string& line : answers) say(line);
     if (arguments.story) print_story(*story_so_far(opened));
+    if (arguments.odds) print_odds(*odds);
   }
   return held(run.scenario(), summary) ? kHeld : kNotHeld;
 }
@@ -254,6 +259,7 @@ int run_links(const RunArguments& arguments) {
         const Result<ToldStory> story = story_so_far(*opened);
         json["story"] = story ? story_json(*story) : Json();
       }
+      if (arguments.odds) json["odds"] = report_odds(*opened->run).map(odds_json<Json>).value_or(Json());
       say(json_line(json));
     } else {
       say(json_line(Json{{"error", opened.error().text}}));

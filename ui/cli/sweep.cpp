@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
+#include <memory>
+#include <optional>
 #include <utility>
 
-#include "analysis/sweep/sweep_text.h"
+#include "analysis/sweep/sweep_json.h"
 #include "base/json_writer.h"
 #include "base/text.h"
-#include "engine/file/writer.h"
 #include "engine/link/link.h"
 #include "fuzzing/ordered_jobs.h"
 #include "protocols.h"
@@ -17,22 +18,33 @@
 namespace paxoscope::command {
 namespace {
 
-Result<SweepPlan> open_sweep(const TableArguments& arguments, const Variation* variation = nullptr) {
+/// What `paxoscope table` was given.
+struct SweepSource {
+  std::unique_ptr<Run> run;
+  std::optional<SweepPlan> linked = {};  ///< An experiment link is a plan already.
+
+  [[nodiscard]] Result<SweepPlan> plan(const TableArguments& arguments,
+                                       const Variation* variation = nullptr) const {
+    if (linked && variation == nullptr) return *linked;
+    Result<SweepPlan> plan = plan_sweep(run->simulation(), arguments.protocol, variation);
+    if (plan && linked) plan->seeds = linked->seeds;
+    return plan;
+  }
+};
+
+Result<SweepSource> open_sweep(const TableArguments& arguments) {
   const std::string& source = arguments.scenario;
   std::error_code ignored;
   const bool is_link = source.find('#') != std::string::npos && !std::filesystem::exists(source, ignored);
   if (is_link && source.find(kSweepLinkStart) != std::string::npos) {
     Result<SweepPlan> linked = read_sweep_link(source);
-    if (!linked || variation == nullptr) return linked;
-    const auto run = Run::create(linked->scenario, {});
+    auto run = linked.and_then([](const SweepPlan& plan) { return Run::create(plan.scenario, {}); });
     if (!run) return fail(run.error().text);
-    Result<SweepPlan> varied = plan_sweep((*run)->simulation(), arguments.protocol, variation);
-    if (varied) varied->seeds = linked->seeds;
-    return varied;
+    return SweepSource{std::move(*run), std::move(*linked)};
   }
-  const Result<Opened> opened = is_link ? open_linked(source) : open_file({source, "", "", "", {}});
+  Result<Opened> opened = is_link ? open_linked(source) : open_file({source, "", "", "", {}});
   if (!opened) return fail(opened.error().text);
-  return plan_sweep(opened->run->simulation(), arguments.protocol, variation);
+  return SweepSource{std::move(opened->run)};
 }
 
 /// Plays the protocols of the plan, or the one of --protocol.
@@ -64,39 +76,14 @@ void print_sweep_setup(const SweepPlan& plan, const TableArguments& arguments) {
 }
 
 /// `source` is the scenario that the row's example has played.
-Json sweep_row_json(const std::string& source, const SweepRow& row) {
-  const ProtocolInfo& protocol = row.protocol->info();
-  const SeedResult& worst = row.example();
-  Json json{{"protocol", protocol.id},
-            {"name", protocol.name},
-            {"seeds", row.seeds()},
-            {"worst_outcome", row.is_ranked() ? run_outcome_id(worst.outcome) : kIncompleteOutcomeId},
-            {"worst_seed", worst.seed}};
-  for (size_t i = 0; i < kRunOutcomeCount; ++i) {
-    const auto outcome = static_cast<RunOutcome>(i);
-    json["outcomes"][run_outcome_id(outcome)] = row.count(outcome);
-  }
-  const auto downtime = [](const SeedResult& run) {
-    return run.outcome < RunOutcome::stuck ? Json(run.downtime_us) : Json();
-  };
-  json["incomplete_seeds"] = row.incomplete.size();
-  if (!row.incomplete.empty()) json["not_performed"] = row.incomplete.front().first_refusal;
-  if (row.is_ranked()) {
-    json["downtime_us"] = {{"min", downtime(row.runs.front())},
-                           {"median", downtime(row.median())},
-                           {"max", downtime(row.runs.back())}};
-    const MetricSpread changes = row.leader_changes();
-    json["leader_changes"] = {{"min", changes.min}, {"median", changes.median}, {"max", changes.max}};
-  } else {
-    json["downtime_us"] = json["leader_changes"] = {{"min", Json()}, {"median", Json()}, {"max", Json()}};
-  }
+void print_json_row(Json json, const std::string& source, const SweepRow& row) {
   Link link;
   link.source = source;
-  link.protocol = protocol.id;
-  link.seed = concat(worst.seed);
-  link.at = worst.last_event;
+  link.protocol = row.protocol->info().id;
+  link.seed = concat(row.example().seed);
+  link.at = row.example().last_event;
   json["link"] = encode_link(link);
-  return json;
+  say(json_line(json));
 }
 
 constexpr char kSweepColumns[] = "%-31s %-22s %-29s %-16s %-15s %s\n";
@@ -115,43 +102,36 @@ void print_sweep_row(std::string name, const SweepRow& row) {
   if (!row.incomplete.empty()) print_safe_line(stdout, concat(name, " ", incomplete_text(row)));
 }
 
-/// One value of --vary.
-struct CurvePoint {
-  Variation variation;
-  SweepPlan plan;
-  std::vector<SweepRow> rows = {};
-};
-
-Json curve_point_json(const CurvePoint& point, const SweepRow& row) {
-  const Result<std::string> source =
-      write_scenario(with_phase_of_seed(point.plan.scenario, row.example().seed));
-  PAXO_ASSERT(source.has_value());  // It differs from the plan's only in some times.
-  Json json = sweep_row_json(*source, row);
-  json["setting"] = variation_name(point.variation);
-  json["value"] = point.variation.value;
-  return json;
-}
-
-/// Prints one protocol's rows, if it has any.
 void print_curve(std::span<const CurvePoint> points, const Protocol<Command>* protocol,
-                 const TableArguments& arguments) {
-  bool has_heading = false;
+                 const CurveQuestions& asked, const TableArguments& arguments) {
+  if (!arguments.json) {
+    say();
+    say(full_protocol_name(protocol->info()));
+    print_sweep_heading(variation_name(points.front().variation));
+  }
   for (const CurvePoint& point : points) {
-    const auto row = std::find_if(point.rows.begin(), point.rows.end(),
-                                  [&](const SweepRow& one) { return one.protocol == protocol; });
-    if (row == point.rows.end()) continue;
-    if (arguments.csv) {
-      std::fputs(concat(variation_cell(point.variation), ",", sweep_csv_line(*row)).c_str(), stdout);
-    } else if (arguments.json) {
-      say(json_line(curve_point_json(point, *row)));
-    } else {
-      if (!std::exchange(has_heading, true)) {
-        say();
-        say(full_protocol_name(protocol->info()));
-        print_sweep_heading(variation_name(point.variation));
-      }
+    const SweepRow* row = point.row_of(protocol);
+    if (row != nullptr && arguments.json)
+      print_json_row(curve_row_json<Json>(point, *row, asked),
+                     point.scenario_of(row->example().seed).edited_source, *row);
+    else if (row != nullptr)
       print_sweep_row(variation_value_text(point.variation), *row);
-    }
+  }
+  if (arguments.json) return;
+  std::vector<CurveMeasure> measures = {{CurveMeasure::Kind::leaderless}, {CurveMeasure::Kind::latency}};
+  for (const StoryOutcome& question : asked.questions)
+    measures.push_back({CurveMeasure::Kind::answer, question});
+  for (const CurveMeasure& measure : measures) {
+    std::string figures;
+    for (const CurvePoint& point : points)
+      if (const SweepRow* row = point.row_of(protocol))
+        if (const CurveValue value = curve_value(*row, measure); value.exists)
+          append_item(figures, ", ", measure_text(measure, value.median), " at ",
+                      variation_value_text(point.variation));
+    if (!figures.empty())
+      print_safe_line(stdout,
+                      concat(measure_name(measure, asked.phrases),
+                             measure.kind == CurveMeasure::Kind::answer ? " Yes in " : ": ", figures, "."));
   }
 }
 
@@ -161,7 +141,7 @@ SweepRow play_sweep_row(const Protocol<Command>& protocol, const Scenario& scena
                         const TableArguments& arguments) {
   OrderedJobs<SeedResult> runs(seeds, arguments.jobs, [&](uint64_t i) {
     const uint64_t seed = arguments.first_seed + i;
-    return arguments.vary ? play_seed(protocol, with_phase_of_seed(scenario, seed), seed)
+    return arguments.vary ? play_seed(protocol, with_phase_of_seed(scenario, seed), seed, true)
                           : play_seed(protocol, scenario, seed);
   });
   SweepRow row{&protocol};
@@ -170,7 +150,8 @@ SweepRow play_sweep_row(const Protocol<Command>& protocol, const Scenario& scena
 }
 
 int sweep_scenario(const TableArguments& arguments) {
-  const Result<SweepPlan> plan = open_sweep(arguments);
+  const Result<SweepPlan> plan =
+      open_sweep(arguments).and_then([&](const SweepSource& source) { return source.plan(arguments); });
   if (!plan) return bad_input(plan.error().text);
   Result<std::vector<SweepRow>> rows = play_sweep_rows(*plan, arguments);
   if (!rows) return bad_input(rows.error().text);
@@ -181,7 +162,8 @@ int sweep_scenario(const TableArguments& arguments) {
   if (arguments.csv) {
     std::fputs(sweep_csv(*rows).c_str(), stdout);
   } else if (arguments.json) {
-    for (const SweepRow& row : *rows) say(json_line(sweep_row_json(plan->scenario.edited_source, row)));
+    for (const SweepRow& row : *rows)
+      print_json_row(sweep_row_json<Json>(row), plan->scenario.edited_source, row);
   } else {
     say();
     print_sweep_heading("protocol");
@@ -193,15 +175,15 @@ int sweep_scenario(const TableArguments& arguments) {
 int vary_scenario(const TableArguments& arguments) {
   const Result<std::vector<Variation>> variations = parse_variations(arguments.vary.value_or(""));
   if (!variations) return bad_input("--vary: " + variations.error().text);
-  if (const Result<SweepPlan> unchanged = open_sweep(arguments); !unchanged)
-    return bad_input(unchanged.error().text);
+  const Result<SweepSource> source = open_sweep(arguments);
+  if (!source) return bad_input(source.error().text);
   const auto label = [](const Variation& variation) {
     return concat(variation_name(variation), "=", variation_value_text(variation));
   };
   // A value that does not fit is refused before any is played.
   std::vector<CurvePoint> points;
   for (const Variation& variation : *variations) {
-    Result<SweepPlan> plan = open_sweep(arguments, &variation);
+    Result<SweepPlan> plan = source->plan(arguments, &variation);
     if (!plan) return bad_input(concat("--vary ", label(variation), ": ", plan.error().text));
     points.push_back({variation, std::move(*plan)});
   }
@@ -217,9 +199,12 @@ int vary_scenario(const TableArguments& arguments) {
   print_safe_line(sweep_notes(arguments), concat("This is the setup for ", label(points.front().variation),
                                                  ". Each seed delays it by up to one election timeout."));
   print_sweep_setup(points.front().plan, arguments);
+  const CurveQuestions asked = curve_questions(*source->run);
   if (arguments.csv)
-    std::fputs(concat(variation_column(points.front().variation), ",", sweep_csv_header()).c_str(), stdout);
-  for (const Protocol<Command>* protocol : protocols()) print_curve(points, protocol, arguments);
+    std::fputs(curve_csv(points, asked).c_str(), stdout);
+  else
+    for (const Protocol<Command>* protocol : curve_protocols(points))
+      print_curve(points, protocol, asked, arguments);
   return is_unsafe ? kNotHeld : kHeld;
 }
 
