@@ -1,6 +1,6 @@
 // Benchmarks the page in headless Chromium: the start of each entry point at 10 Mbit/s, and the cost of frames and of seeking.
 //
-//   node tests/bench/page.mjs SITE [OTHER_SITE] [--visits N] [--only start|frames]
+//   node tests/bench/page.mjs SITE [OTHER_SITE] [--visits N] [--only start|frames] [--row PART_OF_A_FRAME_ROW]
 //
 // A site is a directory that `cmake --install build/web` wrote. Two sites are measured alternately, so that both see the same load.
 import assert from 'node:assert/strict';
@@ -24,7 +24,7 @@ const kEntryPoints = [
 const kNetwork = {latencyMs: 20, bitsPerSecond: 10e6};
 
 const {values: options, positionals: folders} = parseArgs({
-  allowPositionals: true, options: {visits: {type: 'string', default: '5'}, only: {type: 'string'}},
+  allowPositionals: true, options: {visits: {type: 'string', default: '5'}, only: {type: 'string'}, row: {type: 'string', default: ''}},
 });
 const visits = Number(options.visits);
 if (folders.length < 1 || folders.length > 2 || !(visits >= 1) || ![undefined, 'start', 'frames'].includes(options.only)) {
@@ -293,18 +293,56 @@ async function testOnAllProtocols(page, {button, press}) {
   await page.evaluate(() => window.paxoscope.simulation.perform('only E'));
   await press('Compare side by side');
   if (await button('Test on all protocols').count() === 0) return 'not offered';
-  return button('Test on all protocols').evaluate(async (start) => {
-    const began = performance.now();
+  return timeUntil(button('Test on all protocols'), ['on every seed']);
+}
+
+/** Presses `control`, and returns the time until the page says each of `awaited`, and the longest wait for a frame. */
+function timeUntil(control, awaited) {
+  return control.evaluate(async (pressed, patterns) => {
+    const began = performance.now(), times = [];
     let longest = 0;
-    start.click();
-    while (!document.getElementById('mirror').textContent.includes('on every seed')) {
-      const before = performance.now();
-      if (before - began > 120_000) throw new Error('no result appears');
-      await new Promise(requestAnimationFrame);
-      longest = Math.max(longest, performance.now() - before);
+    pressed.click();
+    for (const pattern of patterns) {
+      while (!new RegExp(pattern).test(document.getElementById('mirror').textContent)) {
+        const before = performance.now();
+        if (before - began > 120_000) throw new Error(`${pattern} does not appear`);
+        await new Promise(requestAnimationFrame);
+        longest = Math.max(longest, performance.now() - before);
+      }
+      times.push(`${((performance.now() - began) / 1000).toFixed(2)} s`);
     }
-    return `${((performance.now() - began) / 1000).toFixed(1)} s, longest frame ${longest.toFixed(0)} ms`;
+    return `${times.join(', ')}, longest frame ${longest.toFixed(0)} ms`;
+  }, awaited);
+}
+
+/** Opens Experiment for a write that only one follower has when the leader crashes. Its story has about twelve steps. */
+async function openExperiment(page, {press, settled}) {
+  await page.evaluate(() => {
+    const {simulation} = window.paxoscope;
+    for (const action of ['cut A-C,A-D,A-E', 'propose A z=3']) simulation.perform(action);
+    simulation.runUntil(simulation.position().timeUs + 15_000);
+    simulation.perform('crash A');
   });
+  await settled();
+  await press('Experiment');
+}
+
+const tab = (page, name) => page.getByRole('tab', {name, exact: true});
+
+/** The times until the first bars, until 100 futures from each step, and until the edits have been played. */
+async function wasItLuck(page, tools) {
+  await openExperiment(page, tools);
+  if (await tab(page, 'Was it luck?').count() === 0) return 'not offered';
+  return timeUntil(tab(page, 'Was it luck?'), ['survives? in \\d+ of [1-9]', 'end the same way', 'one more crash']);
+}
+
+/** The time for six timeouts, two protocols and 20 seeds. */
+async function varyTimeout(page, tools) {
+  await openExperiment(page, tools);
+  if (await tab(page, 'Vary').count() === 0) return 'not offered';
+  await tab(page, 'Vary').evaluate((pressed) => pressed.click());
+  await tools.press('Compare with');
+  return timeUntil(tools.button('Raft'), ['Playing seed', 'Export CSV']);
 }
 
 async function benchmarkFrames(sites) {
@@ -316,12 +354,15 @@ async function benchmarkFrames(sites) {
     ['verdict after a cut, 5 servers', {hash: '#v1/lab/multipaxos'}, verdictAfterCut],
     ['Next in 20,000 events', {hash: `${kLateCrash}&view=logs`}, nextInLongRun],
     ['test on all protocols, 5 servers', {hash: '#v1/lab/omnipaxos'}, testOnAllProtocols],
+    ['was it luck: bars, 100 futures, edits', {hash: '#lab'}, wasItLuck],
+    ['vary: 6 points, 2 protocols, 20 seeds', {hash: '#lab'}, varyTimeout],
     crowded(4, '3ms', 1000),
     crowded(8, '2ms', 2000),
     ['frame: 14,000 log entries', {hash: kLongRun}, longLogs],
     ['seek in 100,000 events', {hash: kLongRun}, seeking],
     ['simulator', {hash: kLab}, simulating],
   ]) {
+    if (!name.includes(options.row)) continue;
     const cells = [];
     for (const {address} of sites) {
       await withPage({...settings, elsewhere: address}, async (page, tools) => {

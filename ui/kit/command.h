@@ -243,6 +243,10 @@ struct EditExperiment {
     remove,
     scale_timeout,  ///< `value` is in percent, as for the latency.
     scale_latency,
+    // These open a run that answers a question about the experiment.
+    open_change,   ///< `value` is its position among those that are offered.
+    watch_future,  ///< `value` is the step from which it goes otherwise.
+    watch_point,   ///< `value` is the seed of the curve's selected point.
   };
   Kind kind = Kind::remove;
   int64_t value = 0;

@@ -35,8 +35,10 @@ bool play_edited(LabModel& lab, LabLoader& loader, const Result<Scenario>& scena
 /// Returns the outcomes before the edit that is about to be played, or before the one that it joins.
 Outcomes outcomes_before(LabModel& lab, bool joins_previous) {
   if (joins_previous) return lab.subjects.experiment().before();
-  lab.subjects.view().player().advance();
-  return ScriptedExperiment(lab.subjects.view().player().story()).outcomes;
+  StoryPlayer& player = lab.subjects.view().player();
+  player.advance();
+  ExperimentEditor& editor = lab.subjects.experiment();
+  return editor.has_experiment() ? editor.outcomes() : ScriptedExperiment(player.story()).outcomes;
 }
 
 void play_to_rest(LabModel& lab, LabLoader& loader, const Result<Scenario>& scenario, bool joins_previous) {
@@ -65,16 +67,51 @@ void begin_replacing(LabModel& lab) {
       concat("Your next action takes the place of “", action_label(placed.action(), run.names()), "”."));
 }
 
+/// Shows the run beside one of its other futures, at the moment at which they part.
+void watch_future(LabModel& lab, LabLoader& loader, size_t step) {
+  const Odds& odds = lab.subjects.experiment().luck().odds();
+  const OddsStep parting = odds.steps()[step];
+  const std::string other = answer_text(odds.questions().front(), !is_affirmed(odds.questions().front()),
+                                        odds.experiment().phrases);
+  auto run = odds.beside_future(step, odds.counts(0)[step].other_seed);
+  if (!run) return lab.shell.notice.show_error(concat("That is not possible: ", run.error().text));
+  const uint64_t event = parting.event - parting.pauses;
+  (*run)->seek(event);
+  seek_moment(**run, {(*run)->now_us(), {event, event}});
+  lab.subjects.experiment().close();
+  loader.show_edited(std::move(*run), true);
+  lab.add_notice(
+      concat("The runs part after “", parting.label, "”. On the right, ", other, ". Press Next to see why."));
+  lab.shell.notice.offer("Back to your run", cmd::RestoreRun{});
+}
+
+/// Shows a run of the curve's selected point, at its first fault.
+void watch_point(LabModel& lab, LabLoader& loader, uint64_t seed) {
+  VaryTool& tool = lab.subjects.experiment().vary();
+  auto run = tool.visit(seed);
+  if (!run) return lab.shell.notice.show_error(concat("That is not possible: ", run.error().text));
+  for (const PlacedAction& placed : place_actions((*run)->simulation())) {
+    (*run)->seek(placed.after_event + 1);
+    if (is_disturbance(placed.action())) break;
+  }
+  loader.show_edited(std::move(*run), !tool.is_visiting());
+  lab.subjects.follow_step();
+}
+
 }  // namespace
 
 void edit_experiment(LabModel& lab, LabLoader& loader, const cmd::EditExperiment& edit) {
   ExperimentEditor& editor = lab.subjects.experiment();
   if (!editor.is_open()) return;
   editor.refresh(lab.subjects.view().player(), lab.comparison.names());
+  using Kind = cmd::EditExperiment::Kind;
+  if (edit.kind >= Kind::open_change && !editor.has_experiment()) return;
+  if (edit.kind == Kind::watch_future) return watch_future(lab, loader, static_cast<size_t>(edit.value));
+  if (edit.kind == Kind::watch_point) return watch_point(lab, loader, static_cast<uint64_t>(edit.value));
   if (lab.compares() && has_sided_steps(lab.runs.current()->scenario()))
     return lab.shell.notice.show_error(
         "This script treats the two sides differently. Close the comparison to edit its left side.");
-  if (edit.kind == cmd::EditExperiment::Kind::replace) return begin_replacing(lab);
+  if (edit.kind == Kind::replace) return begin_replacing(lab);
   play_to_rest(lab, loader, editor.edited(*lab.runs.current(), edit), false);
 }
 

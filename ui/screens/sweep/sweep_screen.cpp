@@ -1,7 +1,6 @@
 #include "ui/screens/sweep/sweep_screen.h"
 
 #include <algorithm>
-#include <chrono>
 #include <cmath>
 #include <utility>
 
@@ -10,15 +9,13 @@
 #include "engine/run/properties/downtime.h"
 #include "ui/chrome/wrapped_text.h"
 #include "ui/kit/checkbox.h"
+#include "ui/kit/frame_work.h"
 #include "ui/screens/sweep/sweep_network.h"
 #include "ui/screens/sweep/sweep_table.h"
 
 namespace paxoscope::ui {
 namespace {
 
-/// Only a bar moves meanwhile, so frames can be longer than while a run plays.
-constexpr auto kSweepTimePerFrame = std::chrono::milliseconds(30);
-constexpr uint64_t kSweepEventsPerSlice = 256;
 constexpr float kSweepSidebar = 300, kSweepTickColumn = 44, kSweepWatchColumn = 92;
 
 Rect sweep_cells_of(const Rect& row) {
@@ -58,9 +55,8 @@ void SweepScreen::draw_page(Context& context, const Rect& area) {
 void SweepScreen::simulate(Context& context) {
   if (!sweep_->is_running()) return;
   context.animating = true;
-  const auto deadline = std::chrono::steady_clock::now() + kSweepTimePerFrame;
-  while (sweep_->advance(kSweepEventsPerSlice) && std::chrono::steady_clock::now() < deadline) continue;
-  if (!sweep_->is_running()) context.semantics.say(sweep_headline(sweep_->rows()));
+  if (!work_for_one_frame([&] { return sweep_->advance(kEventsPerSlice); }))
+    context.semantics.say(sweep_headline(sweep_->rows()));
 }
 
 void SweepScreen::draw_setup(Context& context, Form& form) {

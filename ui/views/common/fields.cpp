@@ -44,9 +44,9 @@ Result<int64_t> parse_decimal(std::string_view typed, const NumberFormat& format
       place == 0 && format.scale > 1 ? concat(", in steps of ", format_decimal(1, format.scale)) : ""));
 }
 
-Fields::Fields(Context& context, FieldState& state, const Rect& area)
+Fields::Fields(Context& context, FieldState& state, const Rect& area, float css_max_width)
     : context_(context), state_(state), area_(area), left_(area.min.x + px(16)) {
-  right_ = std::min(area.max.x - px(16), left_ + px(480));
+  right_ = std::min(area.max.x - px(16), left_ + px(css_max_width));
   state_.scroll.begin(context, area);
   within_.emplace(context, area_);  // Within keeps a pointer, and `area` may be a temporary.
   bottom_ = state_.scroll.top();
@@ -96,6 +96,10 @@ void Fields::section(std::string_view title, std::string_view hint) {
 void Fields::columns(int count) {
   cell_ = row(px(kCaptionHeight) + field_height());
   cell_.max.x = left_ + std::floor((width() + px(kFieldGap)) / static_cast<float>(count)) - px(kFieldGap);
+}
+
+float Fields::columns_height(int rows) {
+  return static_cast<float>(rows) * (px(kCaptionHeight) + field_height() + px(6)) + px(kFieldGap);
 }
 
 Rect Fields::next_field(std::string_view caption) {

@@ -47,7 +47,7 @@ struct FieldState {
 /// user has changed it.
 class Fields {
  public:
-  Fields(Context& context, FieldState& state, const Rect& area);
+  Fields(Context& context, FieldState& state, const Rect& area, float css_max_width = 480);
   /// Ends the scrolling column and draws the open menu. Call it once, after the last field.
   void finish();
 
@@ -79,6 +79,8 @@ class Fields {
   bool press(const std::string& name, const Rect& rect, std::string_view value = {},
              SemanticRole role = SemanticRole::button, bool selected = false);
 
+  /// Returns the height in which this many rows of fields need no scrolling.
+  static float columns_height(int rows);
   /// The height of one line in lines(), and the padding around them, in device pixels.
   static float line_height();
   static float lines_padding() { return px(8); }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/experiment/odds_text.h"
 #include "base/text.h"
 #include "engine/run/experiment_script.h"
 #include "engine/run/place_text.h"
@@ -11,6 +12,7 @@ namespace paxoscope::ui {
 
 void ExperimentEditor::open(std::optional<uint64_t> event) {
   is_open_ = true;
+  if (event) open_tab(Tab::actions);
   wanted_event_ = event;
   replaced_.reset();
 }
@@ -23,6 +25,21 @@ void ExperimentEditor::detach() {
   journal_.reset();
   before_.reset();
   verdict_.reset();
+  luck_.reset();
+  asked_events_.reset();
+}
+
+void ExperimentEditor::open_tab(Tab tab) {
+  tab_ = tab;
+  verdict_.reset();
+  asked_events_.reset();
+  replaced_.reset();
+}
+
+void ExperimentEditor::ask(size_t question) {
+  luck_->ask(question);
+  question_ = luck_->questions()[question];
+  asked_events_.reset();
 }
 
 void ExperimentEditor::select(std::optional<size_t> position) {
@@ -50,11 +67,38 @@ void ExperimentEditor::refresh(const StoryPlayer& player, const SideNames& names
     if (Result<ActionTrack> track = ActionTrack::create(run, actions_, *selected_))
       track_ = std::move(*track);
   if (verdict_ && player.events() != verdict_events_) verdict_.reset();
+  if (luck_ && tab_ != Tab::actions) describe_answer(player);
   if (!columns_.empty() || !player.is_complete()) return;
-  for (size_t side = 0; side < player.sides(); ++side)
-    columns_.push_back({player.sides() == 2 ? names[side] : "Now", ScriptedExperiment(player.story(side)).outcomes,
-                        phrases_of(player.story(side).run())});
+  experiment_ = std::make_unique<ScriptedExperiment>(player.story());
+  luck_ = std::make_unique<LuckTool>(*experiment_, player.story(), question_);
+  if (!vary_) vary_ = std::make_unique<VaryTool>();
+  vary_->follow(run, *experiment_);
+  columns_.push_back({player.sides() == 2 ? names[0] : "Now", experiment_->outcomes, experiment_->phrases});
+  if (player.sides() == 2) {
+    const ScriptedExperiment right(player.story(1));
+    columns_.push_back({names[1], right.outcomes, right.phrases});
+  }
   if (before_ && player.sides() == 1) describe_edit(player);
+}
+
+void ExperimentEditor::describe_answer(const StoryPlayer& player) {
+  verdict_.reset();
+  if (!asked_events_) asked_events_ = player.events();
+  if (asked_events_ != player.events()) return;
+  verdict_events_ = player.events();
+  if (tab_ == Tab::luck && !luck_->questions().empty()) {
+    const Odds& odds = luck_->odds();
+    verdict_ =
+        odds.is_running() || odds.finished_runs() == 0
+            ? ToldStep{question_text(odds.questions().front(), experiment_->phrases), odds_method(odds, 0)}
+            : ToldStep{odds_headline(odds, 0), concat(odds_reason(odds, 0), " ", odds_method(odds, 0))};
+  }
+  if (tab_ != Tab::vary || vary_->is_visiting() || vary_->curve().finished_seeds() == 0) return;
+  const CurveChart chart = vary_->chart();
+  auto [headline, reason] =
+      curve_findings(chart.points, vary_->protocols().front(), chart.measure, vary_->asked().phrases);
+  append_sentences(reason, "Press a point to watch its runs.");
+  verdict_ = {std::move(headline), std::move(reason)};
 }
 
 void ExperimentEditor::describe_edit(const StoryPlayer& player) {
@@ -73,6 +117,12 @@ void ExperimentEditor::describe_edit(const StoryPlayer& player) {
 Result<Scenario> ExperimentEditor::edited(const Run& run, const cmd::EditExperiment& edit) {
   using Kind = cmd::EditExperiment::Kind;
   Scenario scenario = run.scenario();
+  if (edit.kind == Kind::open_change) {
+    const ExperimentEdit change = luck_->search()->changes()[static_cast<size_t>(edit.value)].edit;
+    open_tab(Tab::actions);
+    select(change.position);
+    return with_script(std::move(scenario), edited_actions(experiment_->actions, change));
+  }
   PlacedActions actions = actions_;
   if (edit.kind == Kind::scale_timeout || edit.kind == Kind::scale_latency) {
     WorldConfig& world = scenario.world;

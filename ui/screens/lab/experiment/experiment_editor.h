@@ -1,21 +1,24 @@
 // The lab's run as a list of actions that can be edited, with its outcome before and after the latest edit.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "analysis/experiment/action_track.h"
-#include "analysis/experiment/scripted_experiment.h"
 #include "analysis/story/comparison_outcome.h"
 #include "analysis/story/step_text.h"
 #include "ui/kit/command.h"
+#include "ui/screens/lab/experiment/luck_tool.h"
+#include "ui/screens/lab/experiment/vary_tool.h"
 
 namespace paxoscope::ui {
 
 /// It draws nothing, and changes no run: an edit returns the scenario that the lab should play instead.
 class ExperimentEditor {
  public:
+  enum class Tab : uint8_t { actions, luck, vary };
   struct Column {
     std::string heading;
     Outcomes outcomes;
@@ -38,7 +41,20 @@ class ExperimentEditor {
   [[nodiscard]] const ActionTrack* track() const { return track_ ? &*track_ : nullptr; }
   /// Returns the outcomes before and after the edit, or those of two sides. It is empty until they are known.
   [[nodiscard]] const std::vector<Column>& columns() const { return columns_; }
-  /// Says what the latest edit has changed. Returns null once the run has moved on.
+
+  [[nodiscard]] Tab tab() const { return tab_; }
+  void open_tab(Tab tab);
+  /// Returns whether the story is complete, so that the two tools exist.
+  [[nodiscard]] bool has_experiment() const { return luck_ != nullptr; }
+  /// These three require has_experiment().
+  [[nodiscard]] const Outcomes& outcomes() const { return experiment_->outcomes; }
+  LuckTool& luck() { return *luck_; }
+  VaryTool& vary() { return *vary_; }
+  /// Chooses one of LuckTool::questions(), which later experiments are asked too.
+  void ask(size_t question);
+
+  /// Says what the latest edit has changed, or what the open tab has found. Returns null once the run has
+  /// moved on.
   [[nodiscard]] const ToldStep* verdict() const { return verdict_ ? &*verdict_ : nullptr; }
 
   /// Makes the user's next action take the place of the selected one, or ends that.
@@ -55,6 +71,7 @@ class ExperimentEditor {
 
  private:
   void describe_edit(const StoryPlayer& player);
+  void describe_answer(const StoryPlayer& player);
 
   bool is_open_ = false;
   std::optional<uint64_t> wanted_event_;
@@ -69,6 +86,14 @@ class ExperimentEditor {
   std::optional<Outcomes> before_;
   std::optional<ToldStep> verdict_;
   StoryPlayer::Events verdict_events_ = {};
+
+  Tab tab_ = Tab::actions;
+  std::optional<StoryPlayer::Events>
+      asked_events_;  ///< Where the run stood when the tab's question was asked.
+  std::optional<StoryOutcome> question_;
+  std::unique_ptr<ScriptedExperiment> experiment_;
+  std::unique_ptr<LuckTool> luck_;  ///< It refers to `experiment_`.
+  std::unique_ptr<VaryTool> vary_;
 };
 
 }  // namespace paxoscope::ui

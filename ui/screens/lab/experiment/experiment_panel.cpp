@@ -1,237 +1,97 @@
 #include "ui/screens/lab/experiment/experiment_panel.h"
 
 #include <algorithm>
-#include <cmath>
+#include <iterator>
+#include <optional>
+#include <vector>
 
-#include "base/text.h"
-#include "engine/run/place_text.h"
-#include "trace/text_pool.h"
-#include "ui/kit/scroll_column.h"
-#include "view/describe_text.h"
+#include "ui/screens/lab/experiment/experiment_tabs.h"
+#include "ui/screens/lab/experiment/tab_column.h"
 
 namespace paxoscope::ui {
 namespace {
 
-class ExperimentPanel {
- public:
-  ExperimentPanel(Context& context, const Rect& area, ExperimentEditor& editor)
-      : context_(context),
-        editor_(editor),
-        run_(*context.frame.run),
-        column_(context, "experiment", area,
-                {.left = 12, .right = 12, .top = 4, .bottom = 8, .above_heading = 0}),
-        is_narrow_(area.width() < px(600)) {}
+using ExperimentTab = ExperimentEditor::Tab;
 
-  void draw() {
-    const Rect head = column_.row(control_height() + px(6));
-    text({head.min.x + px(4), head.middle().y}, Font::semibold, 16, ink.text, "Experiment");
-    column_.describe("Experiment", "", head, SemanticRole::heading);
-    const Rect close = around({head.max.x - control_height() / 2, head.middle().y}, control_height() / 2,
-                              control_height() / 2);
-    if (column_.button("close experiment", close,
-                       {.icon = icon::times, .label = "Close the experiment", .style = ButtonStyle::plain}))
-      ask(context_, cmd::ShowExperiment{false});
-    size_t number = 0;
-    for (size_t position = 0; position < editor_.actions().size(); ++position)
-      if (editor_.actions()[position].is_listed()) draw_action(position, ++number);
-    if (number == 0)
-      column_.text(
-          "Propose a write, crash a server or cut a link. Each action then appears here, where you can move, "
-          "change or delete it.",
-          {14, 20, ink.text2, 8, 4});
-    draw_outcomes();
-    draw_settings();
-  }
-
- private:
-  using Edit = cmd::EditExperiment::Kind;
-
-  static float control_height() { return px(phone() ? 44 : 28); }
-
-  /// Draws a button at the start of `rest`, which shrinks, or else in a new row.
-  bool flow_button(Rect& rest, const BarButton& look) {
-    const float width = bar_button_width(look), gap = px(6);
-    if (width > rest.width()) rest = button_row();
-    const Rect rect{rest.min, {rest.min.x + width, rest.max.y}};
-    rest.min.x = rect.max.x + gap;
-    return column_.button(concat("experiment ", look.label), rect, look);
-  }
-  Rect button_row() {
-    Rect row = column_.row(control_height());
-    column_.space(6);
-    row.min.x += px(10);
-    return row;
-  }
-
-  void draw_action(size_t position, size_t number) {
-    const PlacedAction& placed = editor_.actions()[position];
-    const bool is_selected = editor_.selected() == position, is_off = placed.step.is_off;
-    const std::string label = action_label(placed.action(), run_.names());
-    const std::string place = place_text(placed.step, &run_.simulation().protocol().info());
-    const char* state = is_off ? "Switched off" : placed.step.author == StepAuthor::user ? "" : "Script";
-    const Rect card = column_.row(px(is_narrow_ ? 48 : 34));
-    if (column_.card(concat("experiment action ", position), card, concat("Action ", number, ": ", label),
-                     concat(place, *state != 0 ? ". " : "", state), is_selected)) {
-      editor_.select(is_selected ? std::nullopt : std::optional(position));
-      context_.animating = true;
+/// Returns where they end.
+float draw_experiment_tabs(Context& context, const Rect& row, ExperimentEditor& editor) {
+  constexpr const char* kNames[] = {"Actions", "Was it luck?", "Vary"};
+  float left = row.min.x;
+  for (size_t i = 0; i < std::size(kNames); ++i) {
+    const bool is_open = editor.tab() == static_cast<ExperimentTab>(i);
+    const Rect rect{{left, row.min.y},
+                    {left + text_width(Font::semibold, 15, kNames[i]) + px(24), row.max.y}};
+    if (hot_area(context, kNames[i], rect, kNames[i], "", SemanticRole::tab, is_open ? 1 : 0)) {
+      editor.open_tab(static_cast<ExperimentTab>(i));
+      context.animating = true;
     }
-    const float left = card.min.x + px(10), middle = is_narrow_ ? card.min.y + px(15) : card.middle().y;
-    const float right =
-        card.max.x - px(18) -
-        text(canvas(), {card.max.x - px(10), middle}, Align::right, Font::regular, 12, ink.text2, state);
-    const float split = is_narrow_ ? left : std::round(card.min.x + card.width() * 0.38f);
-    elided_text({left, middle}, Font::semibold, 15, is_off ? ink.text2 : ink.text, label,
-                (is_narrow_ ? right : split - px(8)) - left);
-    elided_text({split, is_narrow_ ? middle + px(19) : middle}, Font::regular, 14, ink.text2, place,
-                (is_narrow_ ? card.max.x - px(10) : right) - split);
-    column_.space(4);
-    if (!placed.failure.empty())
-      column_.text(concat("Not performed: ", placed.failure, "."), {13, 18, ink.danger, 4, 10});
-    if (is_selected && editor_.track() != nullptr) draw_edits(placed);
+    text(canvas(), rect.middle(), Align::centre, is_open ? Font::semibold : Font::regular, 15,
+         is_open || hovered(rect) ? ink.text : ink.text2, kNames[i]);
+    if (is_open)
+      canvas().AddRectFilled({rect.min.x + px(8), rect.max.y - px(2)}, {rect.max.x - px(8), rect.max.y},
+                             ink.accent);
+    left = rect.max.x;
   }
+  return left;
+}
 
-  void draw_edits(const PlacedAction& placed) {
-    if (editor_.is_replacing()) {
-      column_.text("Choose the action that takes its place, with the buttons below or in the picture.",
-                   {14, 20, ink.accent, 4, 10});
-      if (Rect row = button_row(); flow_button(row, {.word = "Cancel", .label = "Keep this action"}))
-        editor_.set_replacing(false);
-      return;
-    }
-    draw_track(placed);
-    Rect row = button_row();
-    for (const int64_t ms : {-10, -1, 1, 10}) {
-      const std::string word = concat(ms < 0 ? "−" : "+", std::abs(ms), " ms");
-      const std::string label = concat("Move it ", std::abs(ms), ms < 0 ? " ms earlier" : " ms later");
-      const bool can_move = placed.time_us >= 0 && placed.failure.empty() &&
-                            (ms > 0 || placed.time_us > editor_.track()->stops().front().time_us);
-      if (flow_button(row, {.word = word, .label = label, .enabled = can_move}))
-        ask(context_, cmd::EditExperiment{Edit::move_by, ms * 1000});
-    }
-    row.min.x += px(12);
-    if (flow_button(row, {.word = "Change", .label = "Change it"}))
-      ask(context_, cmd::EditExperiment{Edit::replace});
-    if (flow_button(row, {.word = placed.step.is_off ? "Switch on" : "Switch off",
-                          .label = "Switch it off",
-                          .selected = placed.step.is_off,
-                          .toggles = true}))
-      ask(context_, cmd::EditExperiment{Edit::toggle_off});
-    if (flow_button(row, {.word = "Delete", .label = "Delete it"}))
-      ask(context_, cmd::EditExperiment{Edit::remove});
-  }
+/// Draws the button at the right end of `row`, and returns where its menu opens.
+ImVec2 draw_question_button(Context& context, const Rect& row, const LuckTool& tool, bool& is_open) {
+  const std::string question =
+      question_text(tool.questions()[tool.question()], tool.odds().experiment().phrases);
+  const std::string word = shortened(Font::regular, 14, question, row.width() - px(48));
+  const BarButton look{.word = word, .label = "Question", .value = question, .opens_menu = true};
+  const Rect rect{{std::max(row.min.x, row.max.x - bar_button_width(look)), row.min.y}, row.max};
+  if (bar_button(context, "experiment question", rect, look)) is_open = context.animating = true;
+  return {rect.min.x, rect.max.y + px(4)};
+}
 
-  /// Draws the steps around the action at equal distances, and the action between them by its time.
-  void draw_track(const PlacedAction& placed) {
-    const std::span<const ActionTrack::Stop> stops = editor_.track()->stops();
-    size_t passed = 0;
-    while (passed + 1 < stops.size() && stops[passed + 1].event <= placed.after_event) ++passed;
-    const size_t count = std::min<size_t>(stops.size(), is_narrow_ ? 3 : 5);
-    const size_t first = std::min(passed - std::min(passed, (count - 1) / 2), stops.size() - count);
-    const Rect row = column_.row(px(48));
-    const float pitch = row.width() / static_cast<float>(count), y = row.min.y + px(12);
-    const auto x_of = [&](size_t stop) {
-      return std::round(row.min.x + pitch * (static_cast<float>(stop - first) + 0.5f));
-    };
-    canvas().AddRectFilled({row.min.x + px(10), y - px(1)}, {row.max.x - px(10), y + px(1)}, ink.line2);
-    for (size_t i = first; i < first + count; ++i) {
-      const Rect spot{{x_of(i) - pitch / 2 + px(1), row.min.y},
-                      {x_of(i) + pitch / 2 - px(1), row.max.y - px(4)}};
-      const ImU32 colour = hovered(spot) ? ink.accent : ink.text2;
-      canvas().AddRectFilled({x_of(i) - px(1), y - px(7)}, {x_of(i) + px(1), y + px(7)}, colour);
-      elided_text({x_of(i), y + px(19)}, Font::regular, 12, colour, stops[i].label, pitch - px(8),
-                  Align::centre);
-      if (column_.hot_area(concat("experiment stop ", i), spot, "Move it to: " + stops[i].label))
-        ask(context_, cmd::EditExperiment{Edit::move_to_stop, static_cast<int64_t>(i)});
-    }
-    if (!placed.failure.empty()) return;
-    const TimeUs since_us = std::max<TimeUs>(placed.time_us - stops[passed].time_us, 0);
-    const TimeUs span_us =
-        passed + 1 < stops.size() ? stops[passed + 1].time_us - stops[passed].time_us : 3 * since_us;
-    const float share =
-        span_us > 0 ? std::min(static_cast<float>(since_us) / static_cast<float>(span_us), 0.9f) : 0;
-    canvas().AddCircleFilled({x_of(passed) + share * pitch, y}, px(7), ink.accent);
-  }
-
-  void draw_outcomes() {
-    const std::vector<ExperimentEditor::Column>& columns = editor_.columns();
-    if (columns.empty()) return;
-    const float left = column_.left() + px(10), first = column_.width() * (is_narrow_ ? 0.36f : 0.42f),
-                pitch = (column_.width() - first - px(10)) / static_cast<float>(columns.size());
-    const auto x_of = [&](size_t i) { return std::round(left + first + pitch * static_cast<float>(i)); };
-    const float size = is_narrow_ ? 12 : 14;
-    const Rect head = column_.row(px(26));
-    text({left, head.middle().y}, Font::regular, 12, ink.text2, "Outcome");
-    for (size_t i = 0; i < columns.size(); ++i)
-      elided_text({x_of(i), head.middle().y}, Font::regular, 12, ink.text2, columns[i].heading,
-                  pitch - px(6));
-    Outcomes rows = columns.back().outcomes;
-    for (const StoryOutcome& outcome : columns.front().outcomes)
-      if (find_outcome(rows, outcome) == nullptr)
-        rows.insert(
-            std::find_if(rows.begin(), rows.end(),
-                         [](const StoryOutcome& one) { return one.topic >= StoryOutcome::Topic::leader; }),
-            outcome);
-    for (const StoryOutcome& outcome : rows) {
-      const float top = column_.y();
-      float height = 0;
-      const auto write = [&](float x, float width, ImU32 colour, const std::string& words) {
-        height = std::max(height, paragraph(&canvas(), {x, top + px(4)}, width - px(8), size, 16, colour,
-                                            traces::without_markup(words)));
-      };
-      const std::string subject = outcome_subject(outcome, columns.front().phrases);
-      write(left, first, ink.text, subject);
-      const StoryOutcome* base = find_outcome(columns.front().outcomes, outcome);
-      std::string spoken;
-      for (size_t i = 0; i < columns.size(); ++i) {
-        const StoryOutcome* own = find_outcome(columns[i].outcomes, outcome);
-        const std::string words = own != nullptr ? outcome_text(*own, columns[i].phrases) : "none";
-        const bool differs = own != nullptr && base != nullptr && *own != *base;
-        write(x_of(i), pitch, differs ? ink.accent : own != nullptr ? ink.body : ink.text2, words);
-        append_item(spoken, ". ", columns[i].heading, ": ", words);
-      }
-      column_.describe(subject, spoken, column_.row(height + px(8)));
-    }
-    column_.space(6);
-  }
-
-  void draw_settings() {
-    const WorldConfig& world = run_.scenario().world;
-    std::string latency = delay_text(world.latency.max_us);
-    if (world.latency.min_us != world.latency.max_us)
-      latency = concat(delay_text(world.latency.min_us), " to ", latency);
-    column_.separator();
-    column_.space(6);
-    Rect row = button_row();
-    draw_setting(row, "election timeout", delay_text(world.election_timeout_us), Edit::scale_timeout);
-    if (row.width() < px(290)) row = button_row();
-    draw_setting(row, "latency", latency, Edit::scale_latency);
-  }
-
-  void draw_setting(Rect& row, const char* name, const std::string& value, Edit edit) {
-    const float left = row.min.x;
-    row.min.x +=
-        text({left, row.middle().y}, Font::regular, 14, ink.text, concat(capital(name), ": ", value)) + px(8);
-    column_.describe(capital(name), value, {{left, row.min.y}, {row.min.x, row.max.y}});
-    if (flow_button(row, {.word = "Halve", .label = concat("Halve the ", name)}))
-      ask(context_, cmd::EditExperiment{edit, 50});
-    if (flow_button(row, {.word = "Double", .label = concat("Double the ", name)}))
-      ask(context_, cmd::EditExperiment{edit, 200});
-    row.min.x += px(14);
-  }
-
-  Context& context_;
-  ExperimentEditor& editor_;
-  const Run& run_;
-  ScrollColumn column_;
-  bool is_narrow_;
-};
+void draw_question_menu(Context& context, ImVec2 corner, ExperimentEditor& editor, bool& is_open) {
+  const LuckTool& tool = editor.luck();
+  std::vector<MenuEntry> entries;
+  for (const StoryOutcome& question : tool.questions())
+    entries.push_back({.label = question_text(question, tool.odds().experiment().phrases),
+                       .checked = entries.size() == tool.question()});
+  const int chosen =
+      popup_menu(context, "experiment questions", corner, {{0, 0}, ImGui::GetIO().DisplaySize}, "", entries);
+  if (chosen == kMenuOpen) return;
+  if (chosen >= 0) editor.ask(static_cast<size_t>(chosen));
+  is_open = false;
+  context.animating = true;
+}
 
 }  // namespace
 
 void draw_experiment_panel(Context& context, const Rect& area, ExperimentEditor& editor) {
   const Rect card = phone() ? area : grown(area, -px(8));
   rounded_rect(canvas(), card, px(phone() ? 0 : 8), ink.bg1, ink.line, px(1));
-  ExperimentPanel(context, grown(card, -px(1)), editor).draw();
+  const float height = TabColumn::control_height();
+  const Rect head{{card.min.x + px(4), card.min.y + px(6)},
+                  {card.max.x - px(8), card.min.y + px(6) + height}};
+  context.semantics.add("Experiment", SemanticRole::heading, "Experiment", "", head);
+  const ExperimentTab tab = editor.tab();
+  const float tabs_end = draw_experiment_tabs(context, head, editor);
+  const Rect close{{head.max.x - height, head.min.y}, head.max};
+  if (bar_button(context, "close experiment", close,
+                 {.icon = icon::times, .label = "Close the experiment", .style = ButtonStyle::plain}))
+    ask(context, cmd::ShowExperiment{false});
+  Rect body{{card.min.x + px(1), head.max.y + px(4)}, {card.max.x - px(1), card.max.y - px(1)}};
+  if (tab == ExperimentTab::actions) return draw_actions_tab(context, body, editor);
+  if (!editor.has_experiment() || tab != editor.tab()) return void(context.animating = true);
+  if (tab == ExperimentTab::vary) return draw_vary_tab(context, body, editor);
+  if (editor.luck().questions().empty()) return draw_luck_tab(context, body, editor);
+
+  Rect row{{tabs_end + px(8), head.min.y}, {close.min.x - px(6), head.max.y}};
+  if (row.width() < px(240)) {
+    row = {{body.min.x + px(12), body.min.y}, {body.max.x - px(12), body.min.y + height}};
+    body.min.y = row.max.y + px(2);
+  }
+  bool& has_menu = context.memory.of<bool>("experiment question menu");
+  // The menu appears in the next frame, so that the click that opens it does not close it.
+  const bool had_menu = has_menu;
+  const ImVec2 corner = draw_question_button(context, row, editor.luck(), has_menu);
+  draw_luck_tab(context, body, editor);
+  if (had_menu) draw_question_menu(context, corner, editor, has_menu);
 }
 
 }  // namespace paxoscope::ui

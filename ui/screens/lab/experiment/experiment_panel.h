@@ -1,4 +1,4 @@
-// The list of an experiment's actions, its settings and its outcomes.
+// The panel of an experiment: its actions, and the questions about it.
 #pragma once
 
 #include "ui/kit/view.h"
