@@ -71,7 +71,8 @@ FocusPlan choose_plan(const Context& context, const Rect& body, float side_heigh
   // These views change their height, so they would fit under the cluster at some steps and not at others.
   const bool grows = style.focus.view == StepView::shadow_log ||
                      style.focus.view == StepView::configurations ||
-                     style.focus.view == StepView::leader_change || shows_history(style.focus.view);
+                     style.focus.view == StepView::leader_change || shows_history(style.focus.view) ||
+                     shows_other_runs(style.focus.view);
   const float largest = form == LessonForm::phone                          ? 1
                         : lecture || grows || subject_of(style.focus.view) ? 1.5f
                                                                            : 7.0f / 6;

@@ -37,6 +37,7 @@ Figure focus_figure(const Frame& frame, const FocusStyle& style, float css_width
                      : style.focus.view == StepView::certificates  ? "Certificates"
                      : shows_history(style.focus.view)             ? "Client history"
                      : style.focus.view == StepView::leader_change ? "Leader change"
+                     : shows_other_runs(style.focus.view)          ? "Other runs"
                      : style.focus.view == StepView::shadow_log    ? "Shadow log"
                                                                    : "Configurations";
   Figure figure;

@@ -159,12 +159,14 @@ enum class StepView : uint8_t {
   linearization,
   stale_read,
   consistency,
-  leader_change
+  leader_change,
+  odds,
+  timeouts
 };
 inline constexpr std::string_view kStepViewNames[] = {
     "logs",          "shadow log",     "election",      "configurations", "certificates",
     "events",        "lamport clocks", "vector clocks", "suspicions",     "history",
-    "linearization", "stale read",     "consistency",   "leader change"};
+    "linearization", "stale read",     "consistency",   "leader change", "odds", "timeouts"};
 /// Returns whether the view is a space-time diagram of named events.
 inline bool shows_events(StepView view) {
   return view >= StepView::events && view <= StepView::vector_clocks;
@@ -173,6 +175,11 @@ inline bool shows_events(StepView view) {
 /// Returns whether the view draws the clients' operations.
 inline bool shows_history(StepView view) {
   return view >= StepView::history && view <= StepView::consistency;
+}
+
+/// Returns whether the view is a chart of other runs of the lesson's script.
+inline bool shows_other_runs(StepView view) {
+  return view == StepView::odds || view == StepView::timeouts;
 }
 
 /// What a narrated step says about its picture.

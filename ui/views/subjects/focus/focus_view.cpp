@@ -12,6 +12,7 @@
 #include "ui/views/logs/certificates/certificate_view.h"
 #include "ui/views/subjects/election/election_view.h"
 #include "ui/views/subjects/election/suspicion_view.h"
+#include "ui/views/subjects/focus/experiment_view.h"
 #include "ui/views/subjects/focus/lesson_history.h"
 #include "ui/views/subjects/subject_view.h"
 #include "ui/views/timeline/clocks/clock_picture.h"
@@ -62,6 +63,7 @@ FocusStyle with_picture(FocusStyle style, const Run& run, const Observation& see
   if (needs_simulator(style.focus.view) && has_focus_view(seen, style.focus))
     style.picture = std::make_shared<SubjectPicture>(
         step_picture(run.simulation(), seen, style.focus.view, emphasis, style.hides));
+  style.run = &run;
   return style;
 }
 
@@ -95,6 +97,8 @@ bool has_focus_view(const Observation& seen, const StepFocus& focus) {
     case StepView::election:
       return seen.has_ballot_election;
     case StepView::configurations:
+    case StepView::odds:
+    case StepView::timeouts:
     case StepView::leader_change: {
       const Protocol<paxoscope::Command>* protocol = find_protocol(seen.protocol);
       return protocol != nullptr && protocol->info().subjects != nullptr &&
@@ -119,6 +123,8 @@ float focus_view_height(const Context& context, float width, const FocusStyle& s
   if (shows_history(style.focus.view))
     return lesson_history_height(context, width, history_view_of(style), style.zoom);
   const float inner = width - 2 * px(kFocusMargin), size = picture_text_size(style);
+  if (shows_other_runs(style.focus.view))
+    return style.run != nullptr ? experiment_view_height(*style.run, style.focus.view, inner, style.zoom) : 0;
   if (needs_simulator(style.focus.view))
     return style.picture ? subject_picture_height(inner, *style.picture, size) : 0;
   return subject_picture_height(inner, focused_shadow_log(seen, style), size);
@@ -129,6 +135,11 @@ SymbolSet draw_focus_view(Context& context, const Rect& area, const FocusStyle& 
   const Rect inner{{area.min.x + px(kFocusMargin), area.min.y}, {area.max.x - px(kFocusMargin), area.max.y}};
   if (shows_events(style.focus.view)) {
     draw_clock_picture(context, inner, style.focus, style.zoom, !style.hides);
+    return {};
+  }
+  if (shows_other_runs(style.focus.view)) {
+    if (style.run != nullptr)
+      draw_experiment_view(context, inner, *style.run, style.focus.view, style.zoom, style.hides);
     return {};
   }
   if (style.focus.view == StepView::suspicions) {

@@ -22,6 +22,7 @@ struct FocusStyle {
   bool shows_marks = false;     ///< The shadow log shows the low-water mark of the focused future's proposer.
   bool shows_own_mark = false;  ///< That mark is the one for its next proposal, and not the decided one.
   std::shared_ptr<const SubjectPicture> picture = nullptr;  ///< See with_picture().
+  const Run* run = nullptr;  ///< with_picture() sets it, for the views that play other runs.
 };
 
 /// Returns `style` with the lab's picture, if its view is one that needs the simulator. Without it, such a
