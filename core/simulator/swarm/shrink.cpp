@@ -5,6 +5,7 @@
 
 #include "fuzzing/list_minimizer.h"
 #include "swarm/byzantine_case.h"
+#include "swarm/explicit_faults.h"
 #include "swarm/schedules.h"
 #include "swarm/server_variation.h"
 #include "world/placement.h"
@@ -33,21 +34,21 @@ class Shrinker {
     // What is left of the faults is taken as it was done, action by action. The liveness phase acts by itself.
     if (!result_.failure->stall && in_safety_phase()) {
       as_script();
-      for (bool moved = true; moved && !spent();) {
-        moved = fewer(&SwarmCase::script);
-        moved = later_beginning() || moved;
-        moved = fewer(&SwarmCase::faults) || moved;
-        moved = fewer_clients() || moved;
-        moved = plainer() || moved;
-      }
-      round_times();
+      shrink_script();
     }
+    keeps_reserve_ = false;
+    // The liveness phase also duplicates messages, which only its actions show.
+    if (has_random_message_faults(result_.failure->stall ? best_ : as_scripted_case(best_, result_))) replace_random_faults();
+    name_messages();
     return {std::move(best_), std::move(result_), tries_};
   }
 
  private:
   bool spent() const {
-    return tries_ >= limits_.tries || events_ >= limits_.events || (limits_.cancelled && limits_.cancelled());
+    // The last third of the budget is reserved for replacing random loss and duplication.
+    const bool reserves = keeps_reserve_ && has_random_message_faults(best_);
+    return tries_ >= limits_.tries - (reserves ? limits_.tries / 3 : 0) ||
+           events_ >= limits_.events - (reserves ? limits_.events / 3 : 0) || (limits_.cancelled && limits_.cancelled());
   }
   bool in_safety_phase() const { return result_.calm_us < 0; }
 
@@ -306,6 +307,75 @@ class Shrinker {
     accept(std::move(candidate));
   }
 
+  void shrink_script() {
+    for (bool moved = true; moved && !spent();) {
+      moved = fewer(&SwarmCase::script);
+      moved = later_beginning() || moved;
+      moved = fewer(&SwarmCase::faults) || moved;
+      moved = fewer_clients() || moved;
+      moved = plainer() || moved;
+    }
+    round_times();
+  }
+
+  /// "lose Accept A>C" keeps its meaning when the user edits the script, and "drop 42" does not.
+  bool name_messages() {
+    SwarmCase candidate = best_;
+    candidate.names_messages = true;
+    return best_.names_messages || accept(std::move(candidate));
+  }
+
+  /// Makes everything that the best run did its script, with messages named where possible. A stall stays as it is, because
+  /// only the liveness phase can find it.
+  void as_named_script() {
+    if (name_messages() && !result_.failure->stall) accept(as_scripted_case(best_, result_));
+  }
+
+  /// Replaces random loss and duplication with the faults on single messages that the failure needs. The case stays as it is
+  /// if no replacement fails, or if the result is too long for a scenario file.
+  void replace_random_faults() {
+    const Shrunk before{best_, result_};
+    std::optional<Shrunk> explicit_case = smallest_explicit_case();
+    if (!explicit_case || (!fits_scenario_file(explicit_case->result) && fits_scenario_file(before.result))) explicit_case = before;
+    best_ = std::move(explicit_case->smallest);
+    result_ = std::move(explicit_case->result);
+  }
+
+  /// Records the best run's messages, and shrinks several imitations of that run which fail too. A single one may fail by
+  /// luck, and then needs drops whose only effect is to shift the random numbers.
+  std::optional<Shrunk> smallest_explicit_case() {
+    constexpr uint32_t kAttempts = 600, kMaxShrunk = 6, kFewActions = 3;
+    constexpr uint64_t kEventsToImprove = 3'000'000;
+    as_named_script();
+    SwarmCase original = best_;
+    original.records_messages = true;
+    if (!accept(original)) return std::nullopt;
+    const std::vector<SentMessage> messages = std::move(result_.messages);
+    const uint64_t events_before = events_;
+    std::optional<Shrunk> smallest;
+    for (const Imitation imitation : {Imitation::fates, Imitation::arrivals})
+      for (uint32_t attempt = 0, shrunk = 0; attempt < kAttempts && shrunk < kMaxShrunk && !spent(); ++attempt) {
+        if (!accept(with_explicit_faults(original, messages, imitation, attempt))) continue;
+        shrink_explicit_faults();
+        ++shrunk;
+        if (!smallest || result_.actions.size() < smallest->result.actions.size()) smallest = Shrunk{best_, result_};
+        if (smallest->result.actions.size() <= kFewActions || events_ - events_before > kEventsToImprove) return smallest;
+      }
+    return smallest;
+  }
+
+  void shrink_explicit_faults() {
+    for (bool moved = true; moved && !spent();) {
+      moved = fewer(&SwarmCase::message_faults);
+      moved = fewer(&SwarmCase::script) || moved;
+      moved = fewer(&SwarmCase::faults) || moved;
+      moved = fewer_clients() || moved;
+      moved = plainer() || moved;
+    }
+    as_named_script();
+    if (best_.message_faults.empty() && !result_.failure->stall) shrink_script();
+  }
+
   /// Whole milliseconds for the world's times, all together.
   bool rounder() {
     const auto round = [](TimeUs& us) { us = us == 0 ? 0 : std::max<TimeUs>(1000, (us + 500) / 1000 * 1000); };
@@ -334,6 +404,13 @@ class Shrinker {
       const bool ordered = i == 0 || candidate.script[i - 1].at_us <= candidate.script[i].at_us;
       if (ordered) accept(std::move(candidate));
     }
+    // An action on a message that has just been sent can only move to a later time.
+    for (size_t i = best_.script.size(); i-- > 0 && !spent();) {
+      if (i >= best_.script.size() || best_.script[i].at_us % 1000 == 0) continue;
+      SwarmCase candidate = best_;
+      const TimeUs at = candidate.script[i].at_us = (best_.script[i].at_us / 1000 + 1) * 1000;
+      if (i + 1 == candidate.script.size() || at <= candidate.script[i + 1].at_us) accept(std::move(candidate));
+    }
   }
 
   const PlayCase& play_;
@@ -343,6 +420,7 @@ class Shrinker {
   const std::string check_;
   uint32_t tries_ = 0;
   uint64_t events_ = 0;
+  bool keeps_reserve_ = true;
 };
 
 }  // namespace

@@ -57,6 +57,7 @@ SwarmResult SwarmPlay::take_result() {
   result_.events = world_.event();
   result_.decided = checker_.chosen_length();
   result_.leader_changes = checker_.leader_changes();
+  if (tap_) result_.messages = tap_->take_record();
   return std::move(result_);
 }
 
@@ -64,6 +65,10 @@ void SwarmPlay::play_phases() {
   checker_.after_event(world_);
   for (const Fault& fault : case_.faults) later_.emplace(fault.at_us, Item{true, fault, {}, false});
   for (const TimedAction& timed : case_.script) later_.emplace(timed.at_us, Item{false, {}, timed.action, false});
+  if (MessageTap::is_needed(case_)) {
+    tap_.emplace(case_, world_);
+    schedule_message_faults(0);
+  }
   run_until(case_.faults_end_us);
   if (case_.liveness && !result_.failure && case_.byzantine) {
     end_faults();
@@ -146,8 +151,9 @@ void SwarmPlay::run_until(TimeUs end_us) {
 }
 
 void SwarmPlay::step() {
-  TrapRecorder recorder(traps_, caught_);
+  TrapRecorder recorder(traps_, caught_, world_, tap());
   world_.step(&recorder);
+  if (tap_) schedule_message_faults(world_.now_us() + 1);  // A script cannot act within an event.
   spring_traps();
   after_event(recorder.sent_event);
   if (world_.event() < kMaxEvents) return;
@@ -204,7 +210,8 @@ bool SwarmPlay::perform(const Action& action) {
       perform(server_action(ActionKind::restart, host.id));
     }
   }
-  TrapRecorder recorder(traps_, caught_);
+  // A MessageFault counts only what the servers send, so that removing a duplicate does not move other faults.
+  TrapRecorder recorder(traps_, caught_, world_, action.kind == ActionKind::duplicate ? nullptr : tap());
   // Recorded first, because an action that fails an assertion does not return.
   result_.actions.push_back({world_.now_us(), case_.names_messages ? with_named_message(world_, action) : action});
   if (!world_.perform(action, EventKind::script, &recorder)) {
@@ -212,6 +219,7 @@ bool SwarmPlay::perform(const Action& action) {
     return false;
   }
   if (action.kind == ActionKind::propose || action.kind == ActionKind::reconfigure) ++proposals_;
+  if (tap_) schedule_message_faults(world_.now_us());
   spring_traps();
   after_event();
   return true;
@@ -263,6 +271,11 @@ void SwarmPlay::strike(const Fault& fault) {
       later_.emplace(world_.now_us() + deed.after_us, Item{false, {}, deed.action, false});
   }
   if (done) ++result_.faults[static_cast<size_t>(fault.kind)];
+}
+
+void SwarmPlay::schedule_message_faults(TimeUs at_us) {
+  const auto others = later_.lower_bound(at_us);
+  for (Action& action : tap_->take_actions()) later_.emplace_hint(others, at_us, Item{false, {}, std::move(action), false});
 }
 
 /// A trap acts a moment after the message was sent: a script cannot act within an event.

@@ -46,6 +46,7 @@ struct SwarmResult {
   uint32_t leader_changes = 0;
   bool undecided = false;            ///< whether the history has an order was not found out within the budget
   uint64_t rehearsed_events = 0;     ///< Events played on copies of the simulation; `events` does not include them.
+  std::vector<SentMessage> messages = {};  ///< Those of the safety phase, if SwarmCase::records_messages is set.
 };
 
 /// What a protocol needs of the draw, and what it gives sense to.

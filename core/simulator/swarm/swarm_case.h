@@ -12,6 +12,7 @@
 #include "base/rng.h"
 #include "kinds/kinds.h"
 #include "swarm/liar_count.h"
+#include "swarm/message_fault.h"
 #include "world/action.h"
 #include "world/world_config.h"
 
@@ -113,6 +114,8 @@ struct SwarmCase {
   uint32_t min_servers = 3;      ///< Shrinking a Byzantine case keeps at least this many.
   bool names_messages = false;   ///< SwarmResult::actions names messages by type and link where it can.
   uint32_t servers_per_liar = 3;  ///< As in ProtocolKind.
+  std::vector<MessageFault> message_faults = {};  ///< They apply in the safety phase. Only shrinking adds them.
+  bool records_messages = false;  ///< SwarmResult::messages is filled. Requires that there are no `message_faults`.
 };
 
 /// A named bias of the draw.

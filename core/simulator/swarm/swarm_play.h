@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -10,6 +11,7 @@
 #include "check/checker.h"
 #include "swarm/controlled_network.h"
 #include "swarm/echo_watch.h"
+#include "swarm/message_tap.h"
 #include "swarm/server_variation.h"
 #include "swarm/swarm.h"
 #include "swarm/swarm_faults.h"
@@ -17,7 +19,7 @@
 
 namespace paxoscope {
 
-/// Sees what is sent, for the traps that are set.
+/// Sees what is sent, for the traps that are set and for the tap, which may be null.
 class TrapRecorder final : public Recorder {
  public:
   struct Caught {
@@ -25,15 +27,23 @@ class TrapRecorder final : public Recorder {
     Trap trap;
   };
 
-  TrapRecorder(std::vector<Trap>& traps, std::vector<Caught>& caught) : traps_(traps), caught_(caught) {}
+  TrapRecorder(std::vector<Trap>& traps, std::vector<Caught>& caught, const World& world, MessageTap* tap)
+      : traps_(traps), caught_(caught), world_(world), tap_(tap) {}
   bool wants_events() const override { return false; }
   void sent(const FlightInfo& info, const Envelope& message) override {
+    if (tap_ != nullptr) tap_->sent(world_, info, message);
     for (size_t i = 0; i < traps_.size(); ++i) {
       if (traps_[i].message_kind != message.kind) continue;
       caught_.push_back({info.id, traps_[i]});
       traps_.erase(traps_.begin() + static_cast<std::ptrdiff_t>(i));
       return;
     }
+  }
+  void released(const FlightInfo& info, const Envelope& message) override {
+    if (tap_ != nullptr) tap_->sent(world_, info, message);
+  }
+  void lost(const FlightInfo& info, bool /*by_person*/) override {
+    if (tap_ != nullptr) tap_->lost(world_, info);
   }
   void delivered(const FlightInfo& info) override { sent_event = info.sent_event; }
 
@@ -42,6 +52,8 @@ class TrapRecorder final : public Recorder {
  private:
   std::vector<Trap>& traps_;
   std::vector<Caught>& caught_;
+  const World& world_;
+  MessageTap* tap_;
 };
 
 class SwarmPlay {
@@ -100,6 +112,10 @@ class SwarmPlay {
   /// Returns the means by which a schedule or a progress check acts on this run.
   ControlledNetwork::Simulation simulation();
   void spring_traps();
+  /// Returns null unless the case needs a tap and is in its safety phase.
+  MessageTap* tap() { return tap_ && result_.calm_us < 0 ? &*tap_ : nullptr; }
+  /// Schedules the tap's actions ahead of everything else that is due at `at_us`.
+  void schedule_message_faults(TimeUs at_us);
   void after_event(uint64_t sent_event = 0);
   void take_violation();
   void stop_removed(const Host& host);
@@ -207,6 +223,7 @@ class SwarmPlay {
   std::multimap<TimeUs, Item> later_;
   std::vector<Trap> traps_;
   std::vector<TrapRecorder::Caught> caught_;
+  std::optional<MessageTap> tap_;
   std::vector<Deed> deeds_;
   uint32_t proposals_ = 0;
   std::vector<OwnProposal> own_proposals_;  ///< that may still be decided
