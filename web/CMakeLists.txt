@@ -34,6 +34,12 @@ function(paxoscope_module name)
         VERBATIM)
     endif()
   endif()
+  # Similar functions compress better side by side. This step is last, because Binaryen may reorder functions and locals itself.
+  add_custom_command(TARGET ${name} POST_BUILD
+    COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} ${CMAKE_CURRENT_LIST_DIR}/cmake/reorder_wasm.mjs ${PROJECT_BINARY_DIR}/${name}.wasm
+    VERBATIM)
+  file(GLOB reorder_scripts ${CMAKE_CURRENT_LIST_DIR}/cmake/*wasm*.mjs)
+  set_property(TARGET ${name} APPEND PROPERTY LINK_DEPENDS ${reorder_scripts})
 endfunction()
 
 file(GLOB binding_sources CONFIGURE_DEPENDS *.cpp)
