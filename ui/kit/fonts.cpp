@@ -198,12 +198,11 @@ void place_glyph(ImFontAtlas& atlas, const PlatformGlyph& glyph) {
   const ImFontAtlasCustomRect& rectangle = *atlas.GetCustomRectByIndex(glyph.rectangle);
   if (!rectangle.IsPacked()) return;
   const bool coloured = std::any_of(image.pixels.begin(), image.pixels.end(), is_coloured);
-  unsigned char* bytes = nullptr;
-  atlas.GetTexDataAsRGBA32(&bytes, nullptr, nullptr);  // makes TexPixelsRGBA32, which the back ends upload
+  ImU32* const texture = atlas_pixels();
   auto pixel = image.pixels.begin();
   for (int y = 0; y < image.height; ++y)
     for (int x = 0; x < image.width; ++x, ++pixel)
-      atlas.TexPixelsRGBA32[(rectangle.Y + y) * atlas.TexWidth + rectangle.X + x] = coloured ? *pixel : *pixel | 0xFFFFFF;
+      texture[(rectangle.Y + y) * atlas.TexWidth + rectangle.X + x] = coloured ? *pixel : *pixel | 0xFFFFFF;
 
   const auto [index, character] = glyph.key;
   ImFont& font = *faces[index / kMaxSizes].fonts[index % kMaxSizes];
@@ -242,7 +241,8 @@ void build_atlas(bool all_standing_sizes) {
     borrowed.push_back(0);
     add_font(atlas, second_choice(face), css_size, borrowed.data(), true);
   }
-  atlas.Build();
+  // ImFontAtlas::Build() does the same, but also links ImGui's default font, which would add 10 KB to the page's download.
+  ImFontAtlasGetBuilderForStbTruetype()->FontBuilder_Build(&atlas);
   for (ImFont* built_font : atlas.Fonts) convert_to_pixels(*built_font);
   for (const PlatformGlyph& glyph : platform_glyphs) place_glyph(atlas, glyph);
   for (ImFont* built_font : atlas.Fonts) built_font->BuildLookupTable();
@@ -255,6 +255,17 @@ float fonts_scale() { return built_scale; }
 void build_fonts() { build_atlas(true); }
 void build_needed_fonts() { build_atlas(false); }
 bool fonts_due() { return due; }
+
+ImU32* atlas_pixels() {
+  ImFontAtlas& atlas = *ImGui::GetIO().Fonts;
+  if (atlas.TexPixelsRGBA32 == nullptr && atlas.TexPixelsAlpha8 != nullptr) {
+    const size_t count = static_cast<size_t>(atlas.TexWidth) * static_cast<size_t>(atlas.TexHeight);
+    atlas.TexPixelsRGBA32 = static_cast<ImU32*>(IM_ALLOC(count * sizeof(ImU32)));  // The atlas frees it.
+    std::transform(atlas.TexPixelsAlpha8, atlas.TexPixelsAlpha8 + count, atlas.TexPixelsRGBA32,
+                   [](unsigned char alpha) { return IM_COL32(255, 255, 255, alpha); });
+  }
+  return atlas.TexPixelsRGBA32;
+}
 
 void set_glyph_rasterizer(GlyphRasterizer rasterizer) {
   glyph_rasterizer = rasterizer;

@@ -14,6 +14,9 @@ namespace paxoscope::ui {
 void build_needed_fonts();
 /// Whether a frame used a size or a character that the atlas lacks. If so, rebuild the atlas and draw the frame again.
 bool fonts_due();
+/// The built atlas's RGBA pixels, which stay valid until it is rebuilt. The page uses this instead of
+/// ImFontAtlas::GetTexDataAsRGBA32(), which returns the same pixels but links ImGui's default font.
+ImU32* atlas_pixels();
 /// Notes that `text` is measured or drawn in `font`. Without this call, only ASCII and common signs are certain to show.
 void use_letters(const ImFont* font, std::string_view text);
 /// The same for ImGui's current font. Call it for text that ImGui draws itself, such as the content of an input field.

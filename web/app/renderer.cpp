@@ -4,6 +4,8 @@
 
 #include <cstddef>
 
+#include "ui/kit/fonts.h"
+
 namespace paxoscope::web {
 namespace {
 
@@ -76,10 +78,9 @@ bool start_renderer() {
 }
 
 void upload_font_atlas() {
-  unsigned char* pixels = nullptr;
-  int width = 0, height = 0;
-  ImGui::GetIO().Fonts->GetTexDataAsRGBA32(&pixels, &width, &height);
-  glTexImage2D(GL_TEXTURE_2D, 0, GL_RGBA, width, height, 0, GL_RGBA, GL_UNSIGNED_BYTE, pixels);
+  const ImFontAtlas& atlas = *ImGui::GetIO().Fonts;
+  glTexImage2D(GL_TEXTURE_2D, 0, GL_RGBA, atlas.TexWidth, atlas.TexHeight, 0, GL_RGBA, GL_UNSIGNED_BYTE,
+               ui::atlas_pixels());
 }
 
 void draw_frame(ImU32 background) {
