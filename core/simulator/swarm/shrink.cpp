@@ -335,19 +335,21 @@ class Shrinker {
   /// if no replacement fails, or if the result is too long for a scenario file.
   void replace_random_faults() {
     const Shrunk before{best_, result_};
-    std::optional<Shrunk> explicit_case = smallest_explicit_case();
+    as_named_script();
+    std::optional<Shrunk> explicit_case = smallest_explicit_case(best_);
+    // A fault that waits for its message may still strike where an action at a fixed time misses.
+    if (!explicit_case && !before.smallest.faults.empty() && !before.result.failure->stall)
+      explicit_case = smallest_explicit_case(before.smallest);
     if (!explicit_case || (!fits_scenario_file(explicit_case->result) && fits_scenario_file(before.result))) explicit_case = before;
     best_ = std::move(explicit_case->smallest);
     result_ = std::move(explicit_case->result);
   }
 
-  /// Records the best run's messages, and shrinks several imitations of that run which fail too. A single one may fail by
+  /// Records the messages of `original`, and shrinks several imitations of that run which fail too. A single one may fail by
   /// luck, and then needs drops whose only effect is to shift the random numbers.
-  std::optional<Shrunk> smallest_explicit_case() {
+  std::optional<Shrunk> smallest_explicit_case(SwarmCase original) {
     constexpr uint32_t kAttempts = 600, kMaxShrunk = 6, kFewActions = 3;
     constexpr uint64_t kEventsToImprove = 3'000'000;
-    as_named_script();
-    SwarmCase original = best_;
     original.records_messages = true;
     if (!accept(original)) return std::nullopt;
     const std::vector<SentMessage> messages = std::move(result_.messages);
