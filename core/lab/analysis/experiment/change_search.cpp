@@ -117,9 +117,10 @@ void ChangeSearch::end_trial() {
 void ChangeSearch::keep(const FoundChange& found) {
   std::erase_if(changes_, [&](const FoundChange& one) { return is_same_kind_of_edit(one.edit, found.edit); });
   changes_.push_back(found);
-  const auto size_of = [](const ExperimentEdit& edit) {
-    constexpr int kRanks[] = {0, 3, 1, 1, 2, 2, 4};  // By kind.
-    return std::pair(kRanks[static_cast<size_t>(edit.kind)], edit.delay_us);
+  const auto size_of = [&](const ExperimentEdit& edit) {
+    constexpr int kRanks[] = {0, 3, 1, 1, 2, 2, 4}, kLongMove = 5;  // By kind.
+    const bool is_long = edit.delay_us > experiment_.scenario.world.election_timeout_us;
+    return std::pair(is_long ? kLongMove : kRanks[static_cast<size_t>(edit.kind)], edit.delay_us);
   };
   sort_items(changes_, [&](const FoundChange& one, const FoundChange& other) {
     return size_of(one.edit) < size_of(other.edit);

@@ -130,6 +130,7 @@ Result<std::unique_ptr<Run>> Odds::beside_future(size_t step, uint32_t seed) con
   for (size_t i = shared; i < right.size(); ++i) both.emplace_back(right[i]).step.side = Side::only_right;
   scenario.duration_us =
       std::max(experiment_.scenario.duration_us, std::max(parting.now_us(), experiment_.min_end_us));
+  scenario.right = RightSide{};
   options.right = RightSide{options.protocol, options.switches_off};
   return with_script(std::move(scenario), both).and_then([&](const Scenario& sided) {
     return Run::create(sided, options);
