@@ -7,7 +7,7 @@ set(first_scenarios what-is-consensus replicated-state-machines majorities-and-q
     cloudflare-outage raft-lease raft-log-full
     paxos-one-value paxos-three-roles paxos-second-proposer paxos-highest-ballot paxos-lost-prepare paxos-three-hold paxos-duel
     paxos-one-prepare paxos-figure-8 paxos-quorum-sizes vr-view-change
-    omni-sequence-paxos omni-ballots omni-election omni-silence omni-links-fail omni-behind omni-chain
+    omni-sequence-paxos omni-ballots omni-election omni-silence omni-fate omni-links-fail omni-behind omni-chain
     omni-shadow-log omni-futures client-no omni-cleanup members-replace omni-migration
     register-first register-two-readers history-order sequential-consistency causal-consistency client-no-answer client-again
     logical-clocks vector-clocks total-order-broadcast two-generals failure-detectors

@@ -39,7 +39,7 @@ constexpr RelatedLessons kRelatedLessons[] = {
     {19, "replicated-state-machines"},
     {20, "causal-consistency"},
     {22, "two-phase-commit"},
-    {23, "omni-sequence-paxos break-longest"},
+    {23, "omni-sequence-paxos omni-fate break-longest"},
     {24, "client-no break-no"},
     {25, "omni-migration"},
     {26, "members-one-by-one"},
