@@ -3,8 +3,8 @@
 # First the lessons, in the order in which they are taught; then what a newcomer to the lab should meet; then whatever else is there.
 set(first_scenarios what-is-consensus replicated-state-machines majorities-and-quorums safety-liveness-flp cap-theorem
     raft-one-entry raft-leader-gone raft-two-candidates raft-five-logs raft-log-repair raft-figure-7 raft-figure-8
-    raft-figure-8e raft-request-vote raft-state raft-slow-disk raft-full-disk raft-timing raft-read raft-return raft-one-way
-    cloudflare-outage raft-lease raft-log-full
+    raft-figure-8e raft-request-vote raft-state raft-slow-disk raft-full-disk raft-timing raft-figure-16 raft-read
+    raft-return raft-one-way cloudflare-outage raft-lease raft-log-full
     paxos-one-value paxos-three-roles paxos-second-proposer paxos-highest-ballot paxos-lost-prepare paxos-three-hold paxos-duel
     paxos-one-prepare paxos-figure-8 paxos-quorum-sizes vr-view-change
     omni-sequence-paxos omni-ballots omni-election omni-silence omni-fate omni-links-fail omni-behind omni-chain

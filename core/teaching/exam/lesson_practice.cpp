@@ -16,7 +16,7 @@ struct RelatedLessons {
 constexpr RelatedLessons kRelatedLessons[] = {
     {1,
      "raft-leader-gone raft-two-candidates raft-request-vote raft-slow-disk raft-state raft-timing "
-     "raft-return break-votes omni-behind"},
+     "raft-figure-16 raft-return break-votes omni-behind"},
     {2, "raft-leader-gone raft-figure-7 raft-full-disk break-disk client-no-answer paxos-figure-8"},
     {3, "raft-read"},
     {4,
