@@ -35,6 +35,11 @@ bool share_partition_group(const Action& partition, ServerId one, ServerId other
   return group_of(one) >= 0 && group_of(one) == group_of(other);
 }
 
+LatencyConfig with_added_jitter(TimeUs latency_us) {
+  const TimeUs jitter_us = latency_us * kAddedJitterPermille / 1000;
+  return {latency_us - jitter_us, latency_us + jitter_us};
+}
+
 bool topology_has_link(const WorldConfig& config, ServerId from, ServerId to) {
   return is_client(from) || is_client(to) || has_link(config, identity_of(from), identity_of(to));
 }
@@ -129,7 +134,9 @@ void SimNetwork::change_link(ServerId from, ServerId to, const Action& action, c
       link.flap_start_us = now_us;
       break;
     case ActionKind::set_latency:
-      if (action.names(from, to)) link.latency = {action.amount, action.amount};
+      if (action.names(from, to))
+        link.latency =
+            adds_jitter_ ? with_added_jitter(action.amount) : LatencyConfig{action.amount, action.amount};
       break;
     case ActionKind::set_loss:
       if (action.names(from, to)) link.loss_permille = static_cast<uint32_t>(action.amount);
@@ -262,11 +269,9 @@ void SimNetwork::delay(Slot slot, TimeUs extra_us, EventQueue& queue) {
 }
 
 void SimNetwork::redraw_latencies(EventQueue& queue, Rng& rng) {
-  for (SimLink& link : links_) {
-    if (link.latency.min_us != link.latency.max_us) continue;
-    const TimeUs jitter_us = link.latency.max_us * kAddedJitterPermille / 1000;
-    link.latency = {link.latency.min_us - jitter_us, link.latency.max_us + jitter_us};
-  }
+  adds_jitter_ = true;
+  for (SimLink& link : links_)
+    if (link.latency.min_us == link.latency.max_us) link.latency = with_added_jitter(link.latency.max_us);
   std::vector<Slot> scheduled;
   for (Slot slot = 0; slot < slots_.size(); ++slot)
     if (slots_[slot] && !flight(slot).info.is_parked()) scheduled.push_back(slot);
@@ -330,7 +335,8 @@ void SimNetwork::postpone(TimeUs duration_us) {
 
 void SimNetwork::add_to(Hasher& hasher) const {
   PAXO_HASH_MEMBERS(hasher, add(links_, delayed_types_, next_message_id_),
-                    skip(protocol_, is_fifo_, client_count_, hosts_, slots_, free_slots_));
+                    skip(protocol_, is_fifo_, adds_jitter_, client_count_, hosts_, slots_, free_slots_));
+  if (adds_jitter_) hasher.add(adds_jitter_);  // Stored hashes of other runs do not have it.
   for (const SimFlight* flight : flights()) {
     hasher.add(flight->info.id, flight->info.from, flight->info.to, flight->info.sent_us,
                flight->info.due_us());

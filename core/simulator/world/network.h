@@ -158,6 +158,7 @@ class SimNetwork {
 
   const Protocol<Command>* protocol_;
   bool is_fifo_;
+  bool adds_jitter_ = false;  ///< After redraw_latencies(), a latency that an action sets gets jitter too.
   uint32_t client_count_ = 0;
   AddressIndex hosts_;
   /// A matrix with a column for each host. It has a row for each host, and then two for each client: its
