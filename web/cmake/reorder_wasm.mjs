@@ -14,8 +14,8 @@ if (!file || rest.length > 0) {
 const original = readFileSync(file);
 try {
   const reordered = reorderModule(original);
-  // An old Node rejects both versions if it lacks a feature that they use.
-  if (!WebAssembly.validate(reordered) && WebAssembly.validate(original)) throw new Error(`Reordering would make ${file} invalid.`);
+  if (!WebAssembly.validate(original)) throw new UnsupportedModule('a feature with which this Node cannot check the result');
+  if (!WebAssembly.validate(reordered)) throw new Error(`Reordering would make ${file} invalid.`);
   writeFileSync(file, reordered);
 } catch (error) {
   if (!(error instanceof UnsupportedModule)) throw error;
