@@ -130,6 +130,18 @@ TEST_CASE("curve: a later partition saves a write, and a point has the figures o
         std::string::npos);
 }
 
+TEST_CASE("curve: it says which actions and which protocols its runs lack") {
+  const auto run =
+      required(start_run("title = 'T'\nduration = '2s'\n[cluster]\nservers = 3\nfirst_leader = 'A'\n"
+                         "[[step]]\nat = '1s'\ndo = ['delay Accept 50ms', 'crash B']\n",
+                         {}));
+  Curve curve(required(parse_variations("latency=5ms")), {"paxos", "raft"}, 1);
+  while (curve.advance(run->simulation(), 1000)) continue;
+  CHECK(curve_omissions_text(curve.points())
+            .starts_with("These runs differ from yours: they leave out 1 action "));
+  CHECK(curve.refusal().starts_with("5 ms: The test does not include "));
+}
+
 TEST_CASE("curve: a protocol that is stuck has no downtime, and a value that does not fit has no point") {
   const auto run = required(start_run(builtin_text("quorum-loss"), {}));
   Curve curve(required(parse_variations("election_timeout=100ms,60s")), {"raft-prevote"}, 2);

@@ -93,6 +93,11 @@ void Curve::plan_next(const Simulation& simulation) {
                         plan ? "The test does not include this protocol." : plan.error().text);
     return;
   }
+  const std::vector<std::string>& played = plan->scenario.protocols;
+  for (const std::string& id : protocols_)
+    if (refusal_.empty() && std::find(played.begin(), played.end(), id) == played.end())
+      refusal_ = concat(variation_label(variation), ": The test does not include ",
+                        find_protocol(id)->info().name, ".");
   points_.push_back({variation, *plan});
   plan->seeds = kMaxSweepSeeds;
   sweeps_.push_back(std::make_unique<Sweep>(std::move(*plan)));

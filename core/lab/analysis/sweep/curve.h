@@ -73,7 +73,8 @@ class Curve {
   [[nodiscard]] uint32_t finished_seeds() const { return finished_seeds_; }
   /// Their rows have the seeds that all points have finished. A value that could not be planned has no point.
   [[nodiscard]] std::span<const CurvePoint> points() const { return points_; }
-  /// Says why the first of those values could not be planned. It is empty if there is none.
+  /// Says why the first of those values could not be planned, or lacks a protocol. It is empty if all are
+  /// whole.
   [[nodiscard]] const std::string& refusal() const { return refusal_; }
 
  private:

@@ -121,10 +121,16 @@ std::string curve_gaps_text(std::span<const CurvePoint> points, const Protocol<C
                 ".");
 }
 
+std::string curve_omissions_text(std::span<const CurvePoint> points) {
+  if (points.empty() || points.front().plan.omitted_actions == 0) return "";
+  return concat("These runs differ from yours: they leave out ", omitted_actions_text(points.front().plan),
+                ".");
+}
+
 std::string curve_csv(std::span<const CurvePoint> points, const CurveQuestions& asked) {
   const auto without_break = [](std::string line) { return line.erase(line.size() - 1); };
   std::string csv = concat(variation_column(points.front().variation), ",", without_break(sweep_csv_header()),
-                           ",median_leaderless_ms,median_latency_ms,ranked_runs");
+                           ",median_leaderless_ms,median_latency_ms,omitted_actions,ranked_runs");
   // A question begins with a word of ours, so a spreadsheet never takes it for a formula.
   for (const StoryOutcome& question : asked.questions) {
     csv += ",\"";
@@ -142,7 +148,7 @@ std::string curve_csv(std::span<const CurvePoint> points, const CurveQuestions& 
         const CurveValue value = curve_value(*row, {kind});
         csv += concat(value.exists ? action_text::decimal(value.median, 1000, 3) : "", ",");
       }
-      csv += concat(row->runs.size());
+      csv += concat(point.plan.omitted_actions, ",", row->runs.size());
       for (const StoryOutcome& question : asked.questions)
         csv += concat(",", count_affirming(*row, question));
       csv += '\n';

@@ -33,6 +33,8 @@ std::string curve_value_text(const SweepRow& row, const CurveMeasure& measure);
 /// Says where the protocol has no figure in some runs. It is empty if it has one in all.
 std::string curve_gaps_text(std::span<const CurvePoint> points, const Protocol<Command>* protocol,
                             const CurveMeasure& measure);
+/// Says how many of the user's actions the runs lack. It is empty if they have all.
+std::string curve_omissions_text(std::span<const CurvePoint> points);
 /// Returns a line for each protocol and point, under a header. There must be a point.
 std::string curve_csv(std::span<const CurvePoint> points, const CurveQuestions& asked);
 

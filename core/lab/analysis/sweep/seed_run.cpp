@@ -70,8 +70,10 @@ void SeedRun::measure() {
   result_.downtime_us = state_.downtime.downtime_us(end_us());
   result_.leader_changes = state_.progress.elected_leader_changes();
   result_.last_event = state_.world.event();
-  result_.latency_us = median_latency_us(state_.world.history());
-  if (watch_) result_.outcomes = watch_->outcomes(state_);
+  if (watch_) {
+    result_.latency_us = median_latency_us(state_.world.history());
+    result_.outcomes = watch_->outcomes(state_);
+  }
   const auto refuse = [&](const Action& action, const std::string& reason) {
     if (result_.refused_actions++ == 0)
       result_.first_refusal = failure_sentence(action, reason, scenario_.world.names);

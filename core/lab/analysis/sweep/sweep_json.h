@@ -41,6 +41,7 @@ Json curve_row_json(const CurvePoint& point, const SweepRow& row, const CurveQue
   Json json = sweep_row_json<Json>(row);
   json["setting"] = variation_name(point.variation);
   json["value"] = point.variation.value;
+  json["omitted_actions"] = point.plan.omitted_actions;
   for (const auto kind : {CurveMeasure::Kind::leaderless, CurveMeasure::Kind::latency}) {
     const CurveValue value = curve_value(row, {kind});
     json[kind == CurveMeasure::Kind::latency ? "latency_us" : "leaderless_us"] =

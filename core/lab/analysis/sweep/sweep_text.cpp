@@ -106,10 +106,13 @@ std::vector<SweepSetting> describe_sweep(const SweepPlan& plan) {
   add("Disabled", disabled);
   add("Not compared", describe_other_clusters(scenario, false));
   add("Other voters", describe_other_clusters(scenario, true));
-  if (plan.omitted_actions > 0)
-    add("Left out", concat(quantity(plan.omitted_actions, "action"),
-                           " that concerned messages, timers or traitors, or that the script never reached"));
+  if (plan.omitted_actions > 0) add("Left out", omitted_actions_text(plan));
   return settings;
+}
+
+std::string omitted_actions_text(const SweepPlan& plan) {
+  return concat(quantity(plan.omitted_actions, "action"),
+                " that concerned messages, timers or traitors, or that the script never reached");
 }
 
 std::string full_protocol_name(const ProtocolInfo& protocol) {

@@ -20,6 +20,9 @@ struct SweepSetting {
 /// Returns the faults first, and then the workload and whatever else the results depend on.
 std::vector<SweepSetting> describe_sweep(const SweepPlan& plan);
 
+/// Returns "2 actions that concerned messages, …".
+std::string omitted_actions_text(const SweepPlan& plan);
+
 /// Spells out a variant's name: "Raft + PreVote and CheckQuorum".
 std::string full_protocol_name(const ProtocolInfo& protocol);
 /// Returns "2 of 8 protocols recover on every seed".

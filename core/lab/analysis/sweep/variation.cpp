@@ -192,7 +192,8 @@ std::vector<Variation> variations_around(const Variation& own, const WorldConfig
   };
   switch (own.setting) {
     case Variation::Setting::election_timeout:
-      add_doublings(std::max<TimeUs>(latency_us, 2'000), kValues - 1);
+      // Far below a round trip, an outage is shorter than an ordinary request, and counts as no downtime.
+      add_doublings(std::max<TimeUs>(3 * latency_us / 2, 2'000), kValues - 1);
       break;
     case Variation::Setting::latency:
       add_doublings(100, 1);

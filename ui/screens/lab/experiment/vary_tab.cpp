@@ -52,7 +52,9 @@ std::string curve_figure_svg(const Frame& frame, const VaryTool& tool) {
   slide.title = concat(measure_name(chart.measure, tool.asked().phrases), " by ",
                        variation_title(chart.points.front().variation));
   slide.caption = concat("Simulated with Paxoscope's implementations. ",
-                         curve_method(chart.measure, tool.curve().finished_seeds()), " ", curve_gaps(chart));
+                         curve_method(chart.measure, tool.curve().finished_seeds()));
+  append_sentences(slide.caption, curve_omissions_text(chart.points));
+  append_sentences(slide.caption, curve_gaps(chart));
   slide.caption_lines = 2;
   if (chart.measure.kind == CurveMeasure::Kind::downtime)
     slide.footnote = concat("Downtime: ", kDowntimeDefinition);
@@ -109,7 +111,8 @@ void draw_curve(Context& context, const Rect& area, VaryTool& tool) {
     if (Rect row = column.button_row();
         column.flow_button(row, {.word = "Back to your run", .style = ButtonStyle::primary}))
       ask(context, cmd::RestoreRun{});
-  for (const std::string* problem : {&tool.problem(), &curve.refusal()})
+  const std::string omissions = curve_omissions_text(curve.points());
+  for (const std::string* problem : {&tool.problem(), &curve.refusal(), &omissions})
     if (!problem->empty()) column.text(*problem, {13, 18, ink.danger, 4, 4});
   const CurveChart chart = tool.chart();
   if (curve.finished_seeds() > 0) {
