@@ -303,7 +303,7 @@ function timeUntil(control, awaited) {
     let longest = 0;
     pressed.click();
     for (const pattern of patterns) {
-      while (!new RegExp(pattern).test(document.getElementById('mirror').textContent)) {
+      while (!new RegExp(pattern).test(document.getElementById('mirror').innerHTML)) {
         const before = performance.now();
         if (before - began > 120_000) throw new Error(`${pattern} does not appear`);
         await new Promise(requestAnimationFrame);
@@ -327,21 +327,19 @@ async function openExperiment(page, {press, settled}) {
   await press('Experiment');
 }
 
-const tab = (page, name) => page.getByRole('tab', {name, exact: true});
-
 /** The times until the first bars, until 100 futures from each step, and until the edits have been played. */
 async function wasItLuck(page, tools) {
   await openExperiment(page, tools);
-  if (await tab(page, 'Was it luck?').count() === 0) return 'not offered';
-  return timeUntil(tab(page, 'Was it luck?'), ['survives? in \\d+ of [1-9]', 'end the same way', 'one more crash']);
+  if (await tools.button('Was it luck?').count() === 0) return 'not offered';
+  return timeUntil(tools.button('Was it luck?'), ['survives? in \\d+ of [1-9]', 'end the same way', 'The search played|changed the answer reliably']);
 }
 
 /** The time for six timeouts, two protocols and 20 seeds. */
 async function varyTimeout(page, tools) {
   await openExperiment(page, tools);
-  if (await tab(page, 'Vary').count() === 0) return 'not offered';
-  await tab(page, 'Vary').evaluate((pressed) => pressed.click());
-  await tools.press('Compare with');
+  if (await tools.button('Vary').count() === 0) return 'not offered';
+  await tools.button('Vary').evaluate((pressed) => pressed.click());
+  await tools.press('Compare with: No other protocol');
   return timeUntil(tools.button('Raft'), ['Playing seed', 'Export CSV']);
 }
 
