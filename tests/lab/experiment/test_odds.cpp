@@ -89,6 +89,22 @@ TEST_CASE("reseed: it changes times only, keeps each link's order, and redraws R
   CHECK(first_candidates == std::set<ServerId>{2, 3, 4, 5});
 }
 
+TEST_CASE("reseed: a latency that a later action sets has jitter too") {
+  World world = lab_start()->world();
+  REQUIRE(world.perform({.kind = ActionKind::reseed, .amount = 1}));
+  REQUIRE(world.perform(test::action("latency A-B 50ms")));
+  CHECK((world.link(1, 2).latency.min_us == 40'000 && world.link(1, 2).latency.max_us == 60'000));
+}
+
+TEST_CASE("odds: the first election counts if chance decides it") {
+  const auto run =
+      required(start_run("title = 'T'\nduration = '4s'\nprotocols = ['raft']\n[cluster]\nservers = 5\n"
+                         "[[step]]\nat = '2s'\ndo = 'cut A-B'\n",
+                         {}));
+  const OddsReport report = required(report_odds(*run)).front();
+  CHECK(report.steps.front().same < report.steps.front().runs);
+}
+
 TEST_CASE(
     "odds: OmniPaxos keeps a write that one follower has in two futures of three, until the promises are "
     "in") {

@@ -19,6 +19,11 @@ bool is_same_kind_of_edit(const ExperimentEdit& one, const ExperimentEdit& other
 
 ChangeSearch::ChangeSearch(const ScriptedExperiment& experiment, const StoryOutcome& question)
     : experiment_(experiment), questions_{question}, planned_(small_edits(experiment)) {
+  // Each edit is played at least once, so a long run gets only some of them.
+  constexpr uint64_t kMaxEvents = 5'000'000, kMinEdits = 20;
+  const auto affordable = static_cast<size_t>(std::max(kMaxEvents / (experiment.last_event + 1), kMinEdits));
+  is_partial_ = planned_.size() > affordable;
+  if (is_partial_) planned_.resize(affordable);
   if (!planned_.empty()) {
     const PlacedAction& first = experiment.actions[planned_.front().position];
     first_event_ = first.after_event - first.pauses;
@@ -64,7 +69,8 @@ void ChangeSearch::begin_trial() {
 
 uint32_t ChangeSearch::needed_changes() const {
   // If chance alone often gives the other answer, only an edit that always does so has caused it.
-  return changed_unedited_ <= kChangeSeeds / 10 || changes_by_chance() ? kChangeSeeds / 2 + 1 : kChangeSeeds;
+  if (changes_by_chance()) return changed_unedited_;
+  return changed_unedited_ <= kChangeSeeds / 10 ? kChangeSeeds / 2 + 1 : kChangeSeeds;
 }
 
 uint32_t ChangeSearch::tolerated_changes() const {
@@ -100,10 +106,13 @@ void ChangeSearch::end_trial() {
   const ExperimentEdit& edit = found.edit;
   if (edit.kind == EditKind::none) return void(changed_unedited_ = found.changed);
   ++tried_edits_;
+  tried_kinds_ |= 1U << static_cast<uint32_t>(edit.kind);
   const bool holds = has_all_seeds && changes_own_run && found.changed >= needed_changes();
   if (holds) keep(found);
-  if (has_all_seeds && !changes_own_run && found.changed <= tolerated_changes())
-    needless_.push_back(edit.position);
+  // An action without which a lucky answer becomes certain has mattered.
+  const bool is_as_often =
+      found.changed <= tolerated_changes() && found.changed + kChangeSeeds / 4 >= changed_unedited_;
+  if (has_all_seeds && !changes_own_run && is_as_often) needless_.push_back(edit.position);
   if (edit.kind != EditKind::earlier && edit.kind != EditKind::later) return;
   if (holds)
     narrowing_ = {narrowing_ ? narrowing_->first : edit.delay_us / 2 / kSmallestMoveUs * kSmallestMoveUs,

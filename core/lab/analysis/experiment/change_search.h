@@ -41,6 +41,11 @@ class ChangeSearch {
   /// Returns the positions of the actions without which the answer is the same, and about as often.
   [[nodiscard]] const std::vector<size_t>& needless_actions() const { return needless_; }
   [[nodiscard]] uint32_t tried_edits() const { return tried_edits_; }
+  [[nodiscard]] bool has_tried(ExperimentEdit::Kind kind) const {
+    return (tried_kinds_ >> static_cast<uint32_t>(kind) & 1U) != 0;
+  }
+  /// Returns whether the run is so long that only some of the small edits are played.
+  [[nodiscard]] bool is_partial() const { return is_partial_; }
   /// Returns how many of the other seeds give the other answer without any edit.
   [[nodiscard]] uint32_t changed_unedited() const { return changed_unedited_; }
   /// Returns whether those are so many that almost any edit would.
@@ -79,6 +84,8 @@ class ChangeSearch {
   size_t own_failures_ = 0;
   uint32_t changed_unedited_ = 0;
   uint32_t tried_edits_ = 0;
+  uint32_t tried_kinds_ = 0;  ///< A bit for each kind.
+  bool is_partial_ = false;
   std::vector<FoundChange> changes_;
   std::vector<size_t> needless_;
 };

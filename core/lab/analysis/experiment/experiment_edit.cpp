@@ -77,8 +77,6 @@ void move_action(PlacedActions& actions, size_t position, TimeUs by_us) {
 }  // namespace
 
 std::vector<ExperimentEdit> small_edits(const ScriptedExperiment& experiment) {
-  // Each edit is played at least once, so a long run gets only some of them.
-  constexpr uint64_t kMaxEvents = 5'000'000, kMinEdits = 20;
   std::vector<ExperimentEdit> omissions, edits, crashes;
   OutcomeRun run(experiment, experiment.scenario);
   bool is_first = true;
@@ -99,8 +97,6 @@ std::vector<ExperimentEdit> small_edits(const ScriptedExperiment& experiment) {
   }
   omissions.insert(omissions.end(), edits.begin(), edits.end());
   omissions.insert(omissions.end(), crashes.rbegin(), crashes.rend());
-  omissions.resize(
-      std::min<size_t>(omissions.size(), std::max(kMaxEvents / (experiment.last_event + 1), kMinEdits)));
   return omissions;
 }
 
@@ -140,9 +136,17 @@ std::string edit_text(const ExperimentEdit& edit, const ScriptedExperiment& expe
   };
   switch (edit.kind) {
     case SmallEdit::earlier:
-    case SmallEdit::later:
-      return concat(action, " comes ", delay_text(edit.delay_us),
+    case SmallEdit::later: {
+      // The next action waits as long as before, so it moves too unless it has a landmark or a time.
+      const PlacedActions& all = experiment.actions;
+      const auto next =
+          std::find_if(all.begin() + static_cast<ptrdiff_t>(edit.position) + 1, all.end(),
+                       [](const PlacedAction& one) { return one.is_listed() && !one.step.is_off; });
+      const bool follows =
+          next != all.end() && next->step.when.kind == ConditionKind::none && next->step.at_us < 0;
+      return concat(action, follows ? ", and what follows it, comes " : " comes ", delay_text(edit.delay_us),
                     edit.kind == SmallEdit::later ? " later" : " earlier");
+    }
     case SmallEdit::spare_link:
       return concat(action, " spares ", link());
     case SmallEdit::cut_link:

@@ -7,6 +7,7 @@
 #include "analysis/story/step_text.h"
 #include "engine/file/lesson_text.h"
 #include "engine/run/experiment_script.h"
+#include "world/initial_logs.h"
 
 namespace paxoscope {
 
@@ -15,8 +16,10 @@ std::vector<OddsStep> odds_steps(const Story& story, const ScriptedExperiment& e
   const PlacedActions& actions = experiment.actions;
   const auto first = std::find_if(actions.begin(), actions.end(), std::mem_fn(&PlacedAction::is_listed));
   std::span<const StoryStep> told = story.steps();
-  // Without an action, the steps that set the stage are still left out.
-  while (!actions.empty() && told.size() > 1 &&
+  // The steps that set the stage are left out, unless chance picks the first leader there.
+  const WorldConfig& world = experiment.scenario.world;
+  const bool has_fixed_start = world.first_leader != 0 || has_initial_state(world);
+  while (has_fixed_start && !actions.empty() && told.size() > 1 &&
          (first == actions.end() || told.front().event <= first->after_event))
     told = told.subspan(1);
   const size_t count = std::min(told.size(), kMaxSteps);

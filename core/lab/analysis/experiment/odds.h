@@ -21,7 +21,8 @@ struct OddsStep {
   uint64_t pauses = 0;  ///< How many of the events up to it are a lesson's pauses, which a script lacks.
 };
 
-/// Returns the steps of a complete story from its first action on. Of a long one, it takes a part.
+/// Returns the steps of a complete story, without those that only set the stage. Of a long one, it takes a
+/// part.
 std::vector<OddsStep> odds_steps(const Story& story, const ScriptedExperiment& experiment);
 /// Returns the steps of a lesson that have a title.
 std::vector<OddsStep> narrated_odds_steps(const Simulation& simulation);

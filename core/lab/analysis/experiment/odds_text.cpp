@@ -1,6 +1,7 @@
 #include "analysis/experiment/odds_text.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/quantity.h"
 #include "base/text.h"
@@ -37,7 +38,8 @@ std::string odds_reason(const Odds& odds, size_t question) {
   const auto share = [&](size_t position) {
     return concat(counts[position].same, " of ", counts[position].runs);
   };
-  if (step == 0) return concat("From every step, ", share(0), " other futures end the same way.");
+  if (step == 0)
+    return concat("From “", odds.steps()[0].label, "” on, ", share(0), " other futures end the same way.");
   const std::string first = concat("From the first step, ", share(0), " other futures end the same way");
   if (step == counts.size()) return concat(first, ", and from the last one ", share(step - 1), ".");
   return concat(first, ". From “", odds.steps()[step].label, "” on, ", share(step), " do.");
@@ -62,9 +64,8 @@ std::string change_text(const ChangeSearch& search, const FoundChange& change) {
 }
 
 std::string change_evidence(const ChangeSearch& search, const FoundChange& change) {
-  std::string text = concat("It holds for this seed and ", change.changed, " of ", kChangeSeeds, " others");
-  if (!search.changes_by_chance())
-    text += concat(", against ", search.changed_unedited(), " without the edit");
+  const std::string text = concat("It holds for this seed and ", change.changed, " of ", kChangeSeeds,
+                                  " others, against ", search.changed_unedited(), " without the edit");
   if (change.failed_actions == 0) return text + ".";
   return concat(text, ". ", quantity(change.failed_actions, "later action"), " then cannot be performed.");
 }
@@ -78,9 +79,19 @@ std::string search_summary(const ChangeSearch& search) {
   const std::string tried = quantity(search.tried_edits(), "edit");
   text += search.changes().empty() ? concat("None of ", tried, " changed the answer reliably")
                                    : concat("The search played ", tried);
-  return text + (search.changes_by_chance()
-                     ? ". It only left actions out, because most other seeds give the other answer anyway."
-                     : ": an action left out, earlier or later, one link more or less, and one more crash.");
+  std::string kinds;
+  using Kind = ExperimentEdit::Kind;
+  for (const auto& [kind, words] : {std::pair(Kind::leave_out, "an action left out"),
+                                    {Kind::earlier, "one earlier"},
+                                    {Kind::later, "one later"},
+                                    {Kind::spare_link, "one link spared"},
+                                    {Kind::cut_link, "one more link cut"},
+                                    {Kind::crash, "one more crash"}})
+    if (search.has_tried(kind)) append_item(kinds, ", ", words);
+  text += kinds.empty() ? "." : concat(": ", kinds, ".");
+  if (search.changes_by_chance())
+    return text + " It tried no other kind, because most other seeds give the other answer anyway.";
+  return text + (search.is_partial() ? " The run is too long to try every small edit." : "");
 }
 
 }  // namespace paxoscope

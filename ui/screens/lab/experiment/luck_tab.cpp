@@ -13,7 +13,6 @@ namespace paxoscope::ui {
 namespace {
 
 void draw_odds(Context& context, TabColumn& column, LuckTool& tool) {
-  constexpr uint32_t kMaxFutures = 1000;
   const Odds& odds = tool.odds();
   const uint64_t event = context.frame.run->event();
   bool& shows_all = context.memory.of<bool>("all odds");
@@ -38,9 +37,10 @@ void draw_odds(Context& context, TabColumn& column, LuckTool& tool) {
                                        .value = "It parts after: " + odds.steps()[*step].label,
                                        .style = ButtonStyle::primary}))
     ask(context, cmd::EditExperiment{cmd::EditExperiment::Kind::watch_future, static_cast<int64_t>(*step)});
-  if ((tool.is_stopped() || odds.runs() < kMaxFutures) &&
+  if ((tool.is_stopped() || odds.runs() < more_futures(odds.runs())) &&
       column.flow_button(
-          row, {.word = tool.is_stopped() ? "Continue" : concat("Play ", 10 * odds.runs(), " futures")}))
+          row,
+          {.word = tool.is_stopped() ? "Continue" : concat("Play ", more_futures(odds.runs()), " futures")}))
     tool.resume();
   if (all > compact &&
       column.flow_button(row,

@@ -39,7 +39,7 @@ void LuckTool::stop() {
 }
 
 void LuckTool::resume() {
-  if (!std::exchange(is_stopped_, false)) wanted_runs_ *= 10;
+  if (!std::exchange(is_stopped_, false)) wanted_runs_ = more_futures(wanted_runs_);
   odds_->set_runs(wanted_runs_);
 }
 

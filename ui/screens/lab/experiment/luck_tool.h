@@ -8,6 +8,12 @@
 
 namespace paxoscope::ui {
 
+/// Returns how many futures a user who has seen `runs` can ask for next.
+constexpr uint32_t more_futures(uint32_t runs) {
+  constexpr uint32_t kMaxFutures = 1000;
+  return 10 * runs < kMaxFutures ? 10 * runs : kMaxFutures;
+}
+
 class LuckTool {
  public:
   /// `experiment` is that of `story`, and must outlive the tool. It asks `wanted` if that is one of its
@@ -28,7 +34,7 @@ class LuckTool {
     return odds_->is_running() || (!is_stopped_ && (!search_ || search_->is_running()));
   }
   [[nodiscard]] bool is_stopped() const { return is_stopped_; }
-  /// Goes on after stop(), or else plays ten times as many futures.
+  /// Goes on after stop(), or else plays more_futures().
   void resume();
 
   [[nodiscard]] const Odds& odds() const { return *odds_; }
