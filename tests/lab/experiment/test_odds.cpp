@@ -96,6 +96,16 @@ TEST_CASE("reseed: a latency that a later action sets has jitter too") {
   CHECK((world.link(1, 2).latency.min_us == 40'000 && world.link(1, 2).latency.max_us == 60'000));
 }
 
+TEST_CASE("odds: a lost write is asked about before a later one that survives") {
+  const auto run = lab_start();
+  for (const char* action : {"isolate A", "propose A z=3", "crash A"}) act(*run, action);
+  go_to(*run, Stage::rest);
+  act(*run, "propose E w=4");
+  const ScriptedExperiment experiment(story_of(*run));
+  const Outcomes questions = questions_among(experiment.outcomes);
+  CHECK(question_text(questions[first_question(questions)], experiment.phrases) == "Does z=3 survive?");
+}
+
 TEST_CASE("odds: the first election counts if chance decides it") {
   const auto run =
       required(start_run("title = 'T'\nduration = '4s'\nprotocols = ['raft']\n[cluster]\nservers = 5\n"

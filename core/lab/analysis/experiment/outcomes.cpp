@@ -121,7 +121,8 @@ Outcomes questions_among(const Outcomes& outcomes) {
 
 size_t first_question(const Outcomes& questions) {
   size_t position = 0;
-  while (position + 1 < questions.size() && questions[position + 1].topic == questions[0].topic) ++position;
+  for (size_t i = 1; i < questions.size() && questions[i].topic == questions[0].topic; ++i)
+    if (is_affirmed(questions[position]) || !is_affirmed(questions[i])) position = i;
   return position;
 }
 

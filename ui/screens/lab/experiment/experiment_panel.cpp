@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "ui/chrome/wrapped_text.h"
 #include "ui/screens/lab/experiment/experiment_tabs.h"
 #include "ui/screens/lab/experiment/tab_column.h"
 
@@ -78,6 +79,17 @@ void draw_experiment_panel(Context& context, const Rect& area, ExperimentEditor&
   Rect body{{card.min.x + px(1), head.max.y + px(4)}, {card.max.x - px(1), card.max.y - px(1)}};
   if (tab == ExperimentTab::actions) return draw_actions_tab(context, body, editor);
   if (!editor.has_experiment() || tab != editor.tab()) return void(context.animating = true);
+  // A comparison has no headline above the panel.
+  if (const ToldStep* verdict = editor.verdict();
+      verdict != nullptr && context.frame.run->beside() != nullptr) {
+    const std::string words = "On the left: " + verdict->headline;
+    const float bottom =
+        body.min.y + wrapped_text(&canvas(), {body.min.x + px(12), body.min.y}, body.width() - px(24),
+                                  {Font::semibold, 15, 22, ink.text}, words);
+    context.semantics.add("experiment verdict", SemanticRole::text, words, "",
+                          {body.min, {body.max.x, bottom}});
+    body.min.y = bottom + px(4);
+  }
   if (tab == ExperimentTab::vary) return draw_vary_tab(context, body, editor);
   if (editor.luck().questions().empty()) return draw_luck_tab(context, body, editor);
 
