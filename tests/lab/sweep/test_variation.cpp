@@ -32,7 +32,7 @@ TEST_CASE("variation: values are sorted, and bad ones are named") {
   std::string read;
   for (const Variation& one : required(parse_variations("action2 = 1.5s, 0ms,20ms,0.02s")))
     read += concat(variation_column(one), " ", variation_cell(one), " ", variation_value_text(one), ";");
-  CHECK(read == "action2_ms 0 0us;action2_ms 20 20ms;action2_ms 1500 1.5s;");
+  CHECK(read == "action2_ms 0 0ms;action2_ms 20 20ms;action2_ms 1500 1.5s;");
   std::string many = "latency=1ms";
   for (size_t i = 1; i <= kMaxVariations; ++i) many += concat(",", i, "s");
   const char* const refused[][2] = {{"timeout=1ms", "'timeout'"},   {"action=1ms", "'action'"},

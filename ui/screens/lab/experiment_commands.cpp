@@ -95,6 +95,8 @@ void watch_point(LabModel& lab, LabLoader& loader, uint64_t seed) {
     if (is_disturbance(placed.action())) break;
   }
   loader.show_edited(std::move(*run), !tool.is_visiting());
+  // On a phone, the curve would cover the cluster.
+  if (phone()) lab.subjects.experiment().close();
   lab.subjects.follow_step();
 }
 

@@ -34,6 +34,7 @@ class CurvePainter {
     for (const auto* protocol : protocols_)
       for (size_t point = 0; point < chart_.points.size(); ++point) {
         const CurveValue value = value_at({point, protocol});
+        has_crosses_ |= !value.exists && chart_.points[point].row_of(protocol) != nullptr;
         max = std::max(max, value.max);
         max_median = std::max(max_median, value.median);
       }
@@ -61,7 +62,9 @@ class CurvePainter {
             std::round(plot_.max.y - plot_.height() * static_cast<float>(std::min(value, top_)) /
                                          static_cast<float>(top_))};
   }
-  static ImU32 colour_of(size_t position) { return ink.epochs[position % std::size(ink.epochs)].stroke; }
+  static ImU32 colour_of(size_t position) {
+    return position < std::size(ink.epochs) ? ink.epochs[position].stroke : ink.text;
+  }
 
   /// Returns where it ends.
   float draw_legend() {
@@ -74,6 +77,13 @@ class CurvePainter {
       canvas().AddCircleFilled({at.x + px(5), at.y}, px(4), colour_of(i));
       text({at.x + px(14), at.y}, Font::semibold, size_, ink.text, name);
       at.x += width;
+    }
+    if (has_crosses_) {
+      constexpr const char* kWords = "No figure";
+      if (at.x + px(14) + text_width(Font::regular, size_, kWords) > area_.max.x)
+        at = {area_.min.x, at.y + height};
+      cross(canvas(), {at.x + px(5), at.y}, px(4), ink.text2, line_width(2));
+      text({at.x + px(14), at.y}, Font::regular, size_, ink.text2, kWords);
     }
     return at.y + height / 2;
   }
@@ -124,6 +134,7 @@ class CurvePainter {
       // Equal figures are told apart by a fraction of a pixel.
       ys.push_back(place(point, value.exists ? value.median : top_).y + static_cast<float>(ys.size()) / 16);
     }
+    float cross_x = place(point, 0).x;  // The crosses stand side by side.
     for (size_t i = 0; i < protocols_.size(); ++i) {
       const CurveSpot spot{point, protocols_[i]};
       const SweepRow* row = chart_.points[point].row_of(spot.protocol);
@@ -141,10 +152,12 @@ class CurvePainter {
                   curve_value_text(*row, chart_.measure), chart_.selected == spot))
         pressed_ = spot;
       const float radius = px((chart_.selected == spot || hovered(reach) ? 6 : 4) * chart_.zoom);
-      if (value_at(spot).exists)
+      if (value_at(spot).exists) {
         canvas().AddCircleFilled(centre, radius, colour_of(i));
-      else
-        cross(canvas(), centre, radius, colour_of(i), line_width(2));
+      } else {
+        cross(canvas(), {cross_x, centre.y}, radius, colour_of(i), line_width(2));
+        cross_x += std::min(px(11), pitch() / static_cast<float>(protocols_.size()));
+      }
       if (chart_.own != spot) continue;
       canvas().AddCircle(centre, px(10 * chart_.zoom), ink.text, 0, line_width(1.5f));
       const bool is_late = 2 * point >= chart_.points.size();
@@ -160,6 +173,7 @@ class CurvePainter {
   float size_;
   Rect plot_;
   int64_t top_ = 1;  ///< The highest value of the axis.
+  bool has_crosses_ = false;
   std::optional<CurveSpot> pressed_;
 };
 

@@ -72,9 +72,17 @@ std::array<std::string, 2> curve_findings(std::span<const CurvePoint> points,
     if (is_flat)
       return {concat(answer, " in ", figure(0), " of the runs at every point."),
               concat("That is with ", name, ".")};
-    return {concat(answer, " most often when the ", setting, " is ", value(1), "."),
-            concat("With ", name, ", that is ", figure(1), " of the runs, against ", figure(0), " at ",
-                   value(0), ".")};
+    const auto is_highest = [&](const CurvePoint& point) {
+      const SweepRow* row = point.row_of(protocol);
+      return row != nullptr && curve_value(*row, measure).median == medians[1];
+    };
+    // If most points share the highest figure, the finding is the dip.
+    const size_t end =
+        2 * std::count_if(points.begin(), points.end(), is_highest) > std::ssize(points) ? 0 : 1;
+    return {
+        concat(answer, end == 0 ? " least" : " most", " often when the ", setting, " is ", value(end), "."),
+        concat("With ", name, ", that is ", figure(end), " of the runs, against ", figure(1 - end), " at ",
+               value(1 - end), ".")};
   }
   const std::string subject = measure.kind == MeasureKind::leader_changes ? "The number of leader changes"
                                                                           : measure_name(measure, phrases);
@@ -85,10 +93,16 @@ std::array<std::string, 2> curve_findings(std::span<const CurvePoint> points,
 }
 
 std::string curve_method(const CurveMeasure& measure, uint32_t seeds) {
-  return measure.kind == MeasureKind::answer
-             ? concat("Each point is the share of ", quantity(seeds, "run"), " with clients.")
-             : concat("Each point is the median of ", quantity(seeds, "run"),
-                      " with clients, and the band holds all of them.");
+  if (measure.kind == MeasureKind::answer)
+    return concat("Each point is the share of ", quantity(seeds, "run"),
+                  ". Unlike your run's futures, they start afresh with clients, and the faults fall anywhere "
+                  "in a heartbeat round.");
+  return concat(
+      "Each point is the median of ", quantity(seeds, "run"),
+      " with clients, and the band holds all of them.",
+      measure.kind == MeasureKind::latency
+          ? " A follower answers once it learns of the commit, which can take until the next heartbeat."
+          : "");
 }
 
 std::string curve_value_text(const SweepRow& row, const CurveMeasure& measure) {
@@ -122,9 +136,18 @@ std::string curve_gaps_text(std::span<const CurvePoint> points, const Protocol<C
 }
 
 std::string curve_omissions_text(std::span<const CurvePoint> points) {
-  if (points.empty() || points.front().plan.omitted_actions == 0) return "";
-  return concat("These runs differ from yours: they leave out ", omitted_actions_text(points.front().plan),
-                ".");
+  if (points.empty()) return "";
+  const SweepPlan& plan = points.front().plan;
+  std::string text;
+  if (plan.omitted_actions > 0)
+    text = concat("These runs differ from yours: they leave out ", omitted_actions_text(plan), ".");
+  const auto cuts_links = [](const ScenarioStep& step) {
+    return step.actions.front().kind == ActionKind::cut;
+  };
+  if (points.front().variation.setting == Variation::Setting::servers &&
+      std::any_of(plan.scenario.steps.begin(), plan.scenario.steps.end(), cuts_links))
+    append_item(text, " ", "A cut names the same links at every size, so added servers keep all of theirs.");
+  return text;
 }
 
 std::string curve_csv(std::span<const CurvePoint> points, const CurveQuestions& asked) {

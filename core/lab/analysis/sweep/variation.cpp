@@ -141,8 +141,8 @@ std::string variation_name(const Variation& variation) {
 
 std::string variation_value_text(const Variation& variation) {
   if (variation.setting == Variation::Setting::servers) return variation_cell(variation);
-  return variation.setting == Variation::Setting::loss ? variation_cell(variation) + "%"
-                                                       : action_text::duration_text(variation.value);
+  if (variation.setting == Variation::Setting::loss) return variation_cell(variation) + "%";
+  return variation.value == 0 ? "0ms" : action_text::duration_text(variation.value);
 }
 
 std::string variation_column(const Variation& variation) {
