@@ -58,6 +58,12 @@ export function watchAddress(app, simulation, library, wake) {
       if (reason) throw new Error(reason);
       return;
     }
+    if (app.isLectureText(link.source ?? '')) {
+      await library.supplyTexts();
+      const reason = mine === asked && app.openLecture(link.source, link.step ?? 0, link.at ?? 0);
+      if (reason) throw new Error(reason);
+      return;
+    }
     const older = link.version < kLinkVersion;
     if (/^(exam|practice)-/.test(link.scenario ?? '')) {
       const reason = app.openExam(link.scenario);
@@ -149,6 +155,7 @@ export function watchAddress(app, simulation, library, wake) {
     if (app.atWork()) return '#work';
     if (app.questionLink()) return app.questionLink();
     if (app.sweepLink()) return app.sweepLink();
+    if (app.showsLecture()) return encodeLink(app.lectureLink());
     const assignment = app.assignment();
     if (assignment) return kLinkStart + assignment.path;
     const exam = app.examId();

@@ -67,6 +67,7 @@ export function keepWhenUnloaded(simulation, app) {
   /** Updates the link of the screen in front, and returns its key in `links`. */
   function noteFront() {
     const version = kLinkVersion;
+    if (app.showsLecture()) return null;  // Its address has its place.
     const assignment = app.assignment();
     if (assignment) {
       const [scenario, protocol = ''] = assignment.path.split('/');

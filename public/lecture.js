@@ -26,7 +26,11 @@ export function createLecture(app, simulation, wake) {
   let shownPlace = null;  // The place that the code opens; null if none is shown.
 
   /** Returns a value that changes with the lesson's step, or with the moment in the lab. */
-  const place = () => (app.teaching() ? `step ${app.lessonStep()}` : `event ${simulation.position()?.event}`);
+  function place() {
+    const link = app.lectureLink();
+    if (link) return `part ${link.step} ${link.at}`;
+    return app.teaching() ? `step ${app.lessonStep()}` : `event ${simulation.position()?.event}`;
+  }
 
   function hide() {
     card.hidden = true;
@@ -35,6 +39,7 @@ export function createLecture(app, simulation, wake) {
 
   /** Resolves to the hash that opens what is shown. Throws an Error with the reason if there is none. */
   async function presentHash() {
+    if (app.showsLecture()) return encodeLink(app.lectureLink());
     if (!app.teaching()) {
       if (!simulation.position()) throw new Error('A recording has no link, so there is no QR code for it.');
       return simulation.permalink();
@@ -52,7 +57,7 @@ export function createLecture(app, simulation, wake) {
     const opened = place();
     const address = location.href.replace(/#.*/s, '') + (path ? kLinkStart + path : await presentHash());
     if (address.length > kMaxCodeBytes)
-      return say(`This ${path ? 'assignment' : app.teaching() ? 'lesson' : 'experiment'} is too long for a QR code. Send students its link instead.`, 10_000);
+      return say(`This ${path ? 'assignment' : app.showsLecture() ? 'lecture' : app.teaching() ? 'lesson' : 'experiment'} is too long for a QR code. Send students its link instead.`, 10_000);
     const {default: qrcode} = await import('./qrcode.js');
     const code = qrcode(0, 'M');
     code.addData(address);

@@ -58,9 +58,9 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
   let picture = 0;
   const name = (ending) => `${simulation.position()?.scenario || 'paxoscope'}.${ending}`;
   const linkToExam = () => app.examId() && kLinkStart + app.examId();
-  const link = async () => location.href.replace(/#.*/s, '') + (linkToExam() || await simulation.permalink());
+  const link = async () => location.href.replace(/#.*/s, '') + (app.showsLecture() ? await encodeLink(app.lectureLink()) : linkToExam() || await simulation.permalink());
 
-  const draftHash = (source, at) => encodeLink({protocol: '', seed: simulation.position().seed, source, at});
+  const draftHash = (source, at) => encodeLink({protocol: '', seed: app.isLectureText(source) ? '' : simulation.position().seed, source, at});
   const linkTo = async (source, at) => location.href.replace(/#.*/s, '') + await draftHash(source, at);
 
   /**
@@ -72,6 +72,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
       if (inLmsPackage || 'live' in document.documentElement.dataset) throw new Error('This copy of Paxoscope cannot be shown in another page.');
       const {openEmbedDialog, scenarioTitle} = await fromPageBuild(import('./embed-dialog.js'));
       if (draft) return await openEmbedDialog(await draftHash(draft), scenarioTitle(draft));
+      if (app.showsLecture()) return await openEmbedDialog(await draftHash(app.lectureLink().source), scenarioTitle(app.lectureLink().source));
       if (linkToExam()) return await openEmbedDialog(linkToExam(), 'Exam questions');
       const lesson = app.teaching() && lessonLink(simulation, app);
       if (lesson === null) throw new Error('To embed a draft, go back to the editor and choose Share.');
@@ -154,7 +155,7 @@ export function createShare(app, simulation, canvas, {wake, openText, textual}) 
       else if (kind === 'command') await copy(text, 'Command');
       else if (kind === 'progress') await copy(location.href.replace(/#.*/s, '') + text, 'Progress link');
       else if (kind === 'question') await copy(location.href.replace(/#.*/s, '') + text, 'Link');
-      else if (kind === 'lesson') await copy(linkTo(text, event), event ? 'Link' : 'Lesson link');
+      else if (kind === 'lesson') await copy(linkTo(text, event), event || app.showsLecture() ? 'Link' : 'Lesson link');
       else if (kind === 'work') save(`${stem || 'my-work'}.paxoscope`, new Blob([text], {type: 'application/octet-stream'}));
       else if (kind === 'embed') await embed(text, title);
       else if (kind === 'report') await copy(link().then((url) => `${text}Link: ${url}\nBrowser: ${navigator.userAgent}\n`), 'Report');

@@ -76,7 +76,7 @@ bool App::frame(double now_s) {
   const bool settling = frames_.finish_frame();
   const bool more = playing() || animating || runs_.player().playback().gliding() || settling || semantics().activation_waiting();
   if (edited || !more) save_work();
-  return more;
+  return more || !shell_.commands.empty();
 }
 
 void App::activate(uint32_t item_id) {
@@ -147,8 +147,15 @@ void App::apply(const AppCommand& command) {
                  [&](const cmd::OpenWork& item) { report(saved_work_.open(item)); },
                  [&](const cmd::NameExperiment& named) { report(saved_work_.name_experiment(named.name)); },
                  [&](const cmd::KeepWhatIf& keep) { runs_.lesson_host().keep_what_if(keep.as_link); },
-                 [&](const cmd::FollowRename& keys) { keeper_.follow_rename(keys.old_key, keys.new_key); },
+                 [&](const cmd::FollowRename& keys) {
+                   keeper_.follow_rename(keys.old_key, keys.new_key);
+                   lecturer_.follow_rename(keys.old_key, keys.new_key);
+                 },
                  [&](const cmd::ExportWork&) { shell_.share_work(shell_.work.list()); },
+
+                 [&](const cmd::OpenReadyLecture& ready) { report(lecturer_.open_ready(ready.position)); },
+                 [&](const cmd::NewLecture& lecture) { report(lecturer_.create(lecture)); },
+                 [&](const cmd::UseLecture& use) { report(lecturer_.apply(use)); },
 
                  [&](const cmd::ToggleTheme&) { display_.cycle_theme(presenting()); },
                  [&](const cmd::ChooseFiles&) {
@@ -280,6 +287,7 @@ Settings App::settings() const {
   settings.lab = opener_.prefers_lab();
   settings.hidden = runs_.lab().model().run_menu.hidden;
   settings.progress = shell_.progress;
+  settings.lectures = shell_.lecture_places;
   return settings;
 }
 
@@ -291,6 +299,7 @@ void App::use(const Settings& settings) {
   opener_.set_prefers_lab(settings.lab);
   runs_.lab().model().run_menu.hidden = settings.hidden;
   shell_.progress = settings.progress;
+  shell_.lecture_places = settings.lectures;
   synced_ = settings;
   wake();
 }

@@ -15,6 +15,7 @@
 #include "ui/app/authoring.h"
 #include "ui/app/display.h"
 #include "ui/app/frame_schedule.h"
+#include "ui/app/lecturer.h"
 #include "ui/app/navigator.h"
 #include "ui/app/router.h"
 #include "ui/app/run_opener.h"
@@ -166,6 +167,12 @@ class App {
   /// Restores that, after the link has been opened. A damaged memo changes nothing.
   void recall_run(std::string_view memo);
 
+  // --- Lectures
+
+  /// Opens the lecture that a link carries, at `place` or else at its contents.
+  Result<void> open_lecture(std::string_view text, std::optional<LecturePlace> place = {}) { return lecturer_.open_text(text, place); }
+  const Lecturer& lecturer() const { return lecturer_; }
+
   // --- Assignments
 
   /// Opens an assignment from its text form, at the attempt in `code` unless that is empty. An error changes nothing.
@@ -181,7 +188,10 @@ class App {
   /// The platform fills this, and carries out its writes after each frame. Wake the App after either.
   WorkLibrary& work() { return shell_.work; }
   /// Brings the library up to date at once. Call it before the window closes.
-  void save_work() { keeper_.save(runs_.holder() == ScreenId::lab); }
+  void save_work() {
+    keeper_.save(runs_.holder() == ScreenId::lab);
+    lecturer_.keep_up();
+  }
   /// Returns whether closing or reloading the app would lose something that the user has entered, so that the platform must ask first.
   bool has_unsaved_work();
   /// The platform calls this once it has saved a shared text. Exported marks are unsaved work until then. A browser never calls it,
@@ -242,7 +252,8 @@ class App {
   Authoring authoring_{shell_, runs_, navigator_, keeper_};
   RunOpener opener_{shell_, screens_, runs_, navigator_, authoring_};
   Router router_{shell_, screens_, runs_, navigator_, opener_, authoring_};
-  SavedWork saved_work_{shell_, screens_, runs_, navigator_, opener_, authoring_, keeper_};
+  Lecturer lecturer_{shell_, screens_, runs_, navigator_, opener_, search_.model()};
+  SavedWork saved_work_{shell_, screens_, runs_, navigator_, opener_, authoring_, keeper_, lecturer_};
   SearchOverlay search_overlay_{shell_, search_, screens_, runs_, navigator_, opener_, router_};
 };
 

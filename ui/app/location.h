@@ -19,6 +19,7 @@ enum class ScreenId : uint8_t {
   sweep,
   work,
   new_lesson,
+  lecture,  ///< A lecture's contents and title slides. Its other parts are lessons.
   // The screens that can hold the current run. See RunOwner.
   lab,
   lesson,

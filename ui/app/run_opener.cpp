@@ -55,6 +55,12 @@ Result<void> RunOpener::choose(const cmd::LoadScenario& command) {
   return create_builtin_run(command.id).map([this](std::unique_ptr<Run> run) { open(std::move(run)); });
 }
 
+void RunOpener::teach(std::unique_ptr<LessonPlay> play) {
+  if (screens_.practice.is_graded()) screens_.practice.exam().stop();
+  runs_.start_lesson(std::move(play), /*is_draft=*/false);
+  navigator_.go_to(ScreenId::lesson);
+}
+
 void RunOpener::open(std::unique_ptr<Run> run) {
   if (screens_.practice.is_graded()) screens_.practice.exam().stop();
   const OpenOptions options = std::exchange(next_, {});
@@ -65,8 +71,7 @@ void RunOpener::open(std::unique_ptr<Run> run) {
     return;
   }
   if (options.step) play->go_to(*options.step);
-  runs_.start_lesson(std::move(play), /*is_draft=*/false);
-  navigator_.go_to(ScreenId::lesson);
+  teach(std::move(play));
   if (options.presents) runs_.lesson().set_lecture(true);
   if (prefers_lab_) move_lesson_to_lab();
 }

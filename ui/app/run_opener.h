@@ -12,6 +12,10 @@
 #include "engine/run/run_source.h"
 #include "ui/kit/command.h"
 
+namespace paxoscope {
+class LessonPlay;
+}
+
 namespace paxoscope::ui {
 
 class Authoring;
@@ -31,6 +35,8 @@ class RunOpener {
   Result<void> choose(const cmd::LoadScenario& command);
   /// Teaches a lesson that has not begun, and shows any other run in the lab.
   void open(std::unique_ptr<Run> run);
+  /// Shows a lesson at the step at which `play` stands.
+  void teach(std::unique_ptr<LessonPlay> play);
   /// Like open(), for a lesson's scenario file, through the platform if that wants to link to the text.
   Result<void> open_lesson_text(const std::string& toml, bool presents);
   /// Opens the exam or practice that `id` names, such as "exam-1.9-7-10". An error changes nothing.

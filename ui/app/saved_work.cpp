@@ -9,6 +9,7 @@
 #include "base/words.h"
 #include "engine/run/placed_actions.h"
 #include "ui/app/authoring.h"
+#include "ui/app/lecturer.h"
 #include "ui/app/navigator.h"
 #include "ui/app/run_opener.h"
 #include "ui/app/run_owner.h"
@@ -35,21 +36,27 @@ Result<void> SavedWork::open(const cmd::OpenWork& command) {
   const Result<WorkItem> item = shell_.work.read(command.key);
   if (!item) return fail(item.error().text);
   if (item->summary.kind == WorkKind::assignment) return open_assignment(*item, command.use);
+  const bool presents = command.use == WorkUse::present, is_part = navigator_.is_at(ScreenId::lecture);
+  if (item->summary.kind == WorkKind::lecture) return lecturer_.open_item(command.key, presents);
   Result<OpenedRun> opened = open_saved_run(*item);
   if (!opened) return fail(opened.error().text);
-  const bool presents = command.use == WorkUse::present;
+  const auto follow_if_part = [&] {
+    if (is_part) lecturer_.follow_edits(keeper_.autosave(item->summary.kind == WorkKind::lesson));
+  };
   if (!opened->draft) {
     // A lecture tells the experiment from its first action.
     if (presents) seek_first_user_action(*opened->run);
     opener_.load(std::move(opened->run));
     keeper_.open_experiment(presents);
     if (presents) runs_.lab().apply(cmd::TogglePresenter{});
+    follow_if_part();
     return {};
   }
   const Result<std::string> lesson = saved_lesson_text(*opened);
   const std::optional<DraftGap> omission = opened->draft->first_omission(*opened->run);
   if (command.use != WorkUse::edit && lesson && !omission) return opener_.open_lesson_text(*lesson, presents);
   authoring_.edit(std::move(opened->run), std::move(opened->draft));
+  follow_if_part();
   if (command.use == WorkUse::edit) return {};
   if (lesson && omission) return fail(concat("This lesson cannot be played yet. ", omission->advice));
   return fail(concat("This lesson cannot be played yet: ", lesson.error().text, "."));

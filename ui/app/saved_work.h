@@ -10,6 +10,7 @@
 namespace paxoscope::ui {
 
 class Authoring;
+class Lecturer;
 class Navigator;
 class RunOpener;
 class RunOwner;
@@ -20,14 +21,15 @@ struct Shell;
 class SavedWork {
  public:
   SavedWork(Shell& shell, Screens& screens, RunOwner& runs, Navigator& navigator, RunOpener& opener,
-            Authoring& authoring, WorkKeeper& keeper)
+            Authoring& authoring, WorkKeeper& keeper, Lecturer& lecturer)
       : shell_(shell),
         screens_(screens),
         runs_(runs),
         navigator_(navigator),
         opener_(opener),
         authoring_(authoring),
-        keeper_(keeper) {}
+        keeper_(keeper),
+        lecturer_(lecturer) {}
 
   /// Opens an item of My work in the screen that suits its kind and the command's use.
   Result<void> open(const cmd::OpenWork& command);
@@ -48,6 +50,7 @@ class SavedWork {
   RunOpener& opener_;
   Authoring& authoring_;
   WorkKeeper& keeper_;
+  Lecturer& lecturer_;
 };
 
 }  // namespace paxoscope::ui

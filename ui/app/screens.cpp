@@ -15,6 +15,7 @@ Screens::Screens(Shell& shell, SearchModel& search, RunOwner& runs)
       sweep(shell),
       work(shell),
       new_lesson(shell),
+      lecture(shell),
       practice(shell),
       assignment(shell),
       runs_(runs) {}
@@ -39,6 +40,8 @@ AppScreen& Screens::at(ScreenId id) {
       return work;
     case ScreenId::new_lesson:
       return new_lesson;
+    case ScreenId::lecture:
+      return lecture;
     case ScreenId::lab:
       return runs_.lab();
     case ScreenId::lesson:

@@ -7,6 +7,7 @@
 #include "ui/screens/course/map.h"
 #include "ui/screens/history/history_screen.h"
 #include "ui/screens/home/home_screen.h"
+#include "ui/screens/lecture/lecture_screen.h"
 #include "ui/screens/practice/practice_host.h"
 #include "ui/screens/reference/reference_screen.h"
 #include "ui/screens/solve/solve_screen.h"
@@ -37,6 +38,7 @@ class Screens {
   SweepScreen sweep;
   WorkScreen work;
   NewLessonScreen new_lesson;
+  LectureScreen lecture;
   PracticeHost practice;
   AssignmentScreen assignment;
 

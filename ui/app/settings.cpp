@@ -40,6 +40,8 @@ void take(std::string_view key, std::string_view value, Settings& settings) {
     if (plain(value) && std::find(all.begin(), all.end(), value) == all.end()) settings.hidden.emplace_back(value);
   } else if (key == "done") {
     if (plain(value) && !settings.progress.has(value)) settings.progress.done.emplace_back(value);
+  } else if (key == "lecture") {
+    if (plain(value)) settings.lectures.emplace_back(value);
   } else if (key == "review") {
     settings.progress.read_review(value);
   } else if (key == "left") {  // id, step and steps
@@ -72,6 +74,7 @@ std::string write_settings(const Settings& settings) {
   if (settings.width > 0 && settings.height > 0) text += concat("width=", settings.width, "\nheight=", settings.height, "\n");
   const Progress& progress = settings.progress;
   if (!progress.left.empty()) text += concat("left=", progress.left, " ", progress.step, " ", progress.steps, "\n");
+  for (const std::string& place : settings.lectures) text += concat("lecture=", place, "\n");
   for (const Review& review : progress.reviews) text += concat("review=", review_text(review), "\n");
   for (const std::string& id : progress.done)
     if (plain(id) && text.size() + id.size() + 6 <= kMaxSettingsBytes) text += concat("done=", id, "\n");
@@ -103,6 +106,17 @@ Settings merge_settings(const Settings& base, const Settings& own, Settings stor
   keep_change(&Settings::speed);
   keep_change(&Settings::lab);
   keep_change(&Settings::hidden);
+  // Each place begins with its lecture's ID and a space.
+  const auto forget = [&](const std::string& place) {
+    std::erase_if(stored.lectures, [&](const std::string& one) { return one.starts_with(place.substr(0, place.find(' ') + 1)); });
+  };
+  for (const std::string& place : base.lectures)
+    if (std::find(own.lectures.begin(), own.lectures.end(), place) == own.lectures.end()) forget(place);
+  for (const std::string& place : own.lectures) {
+    if (std::find(base.lectures.begin(), base.lectures.end(), place) != base.lectures.end()) continue;
+    forget(place);
+    stored.lectures.insert(stored.lectures.begin(), place);
+  }
   stored.progress = merge_progress(base.progress, own.progress, std::move(stored.progress));
   return stored;
 }

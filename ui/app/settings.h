@@ -22,6 +22,7 @@ struct Settings {
   bool lab = false;                 ///< lessons are opened in the lab
   std::vector<std::string> hidden;  ///< kinds of messages that are not drawn
   Progress progress;
+  std::vector<std::string> lectures;  ///< Where the user has stopped in each lecture: "ID PART STEP", the latest first.
   int width = 0, height = 0;        ///< the window's in CSS pixels; 0: not known
 };
 

@@ -152,6 +152,8 @@ Result<void> Sharing::open_link_text(const std::string& text) {
   const auto link = decode_link(text);
   if (!link) return tl::unexpected<Error>(link.error());
   if (link->version < kLinkVersion) tell(kOlderLink);
+  if (link->source && is_lecture_text(*link->source))
+    return app_.open_lecture(*link->source, link->step != 0 ? std::optional(LecturePlace{link->step - 1, link->at.value_or(0)}) : std::nullopt);
   if (exam::names_plan(link->name)) return app_.open_exam(link->name);
   // The student's moves stand where other links have the protocol.
   if (names_assignment(link->name)) return app_.open_assignment(link->name, link->protocol);
@@ -332,6 +334,7 @@ void Sharing::share(const ShareRequest& request) {
       picture_frames_ = kFramesToPicture;
       return app_.wake();
     case ShareKind::link:
+      if (const OpenLecture* lecture = app_.lecturer().shown()) return share({ShareKind::lesson_link, lecture->text()});
       if (app_.exam_screen().in_front()) copy(link_start() + app_.exam_screen().id(), "link copied");
       else if (run != nullptr) copy(link(), "link copied");
       return;
@@ -352,6 +355,7 @@ void Sharing::share(const ShareRequest& request) {
     case ShareKind::lesson_link: {
       Link link;
       link.source = text;
+      if (is_lecture_text(text)) return copy(encode_link(link), "link to the lecture copied");
       link.seed = std::to_string(run->options().seed);
       if (request.event != 0) link.at = request.event;
       return copy(encode_link(link), link.at ? "link copied" : "link to the lesson copied");

@@ -90,6 +90,29 @@ struct WatchSweepRun {
 struct ExportSweepSlide {
   ShareKind kind = ShareKind::figure_svg;
 };
+/// Shows the contents of one of ready_lectures().
+struct OpenReadyLecture {
+  size_t position = 0;
+};
+/// Makes a lecture of these items of My work, and opens it for editing.
+struct NewLecture {
+  std::vector<std::string> keys = {};
+};
+/// Acts on the open lecture.
+struct UseLecture {
+  enum class Kind : uint8_t {
+    show,     ///< Goes to `part` and `step`, in lecture mode only if that is on.
+    present,  ///< The same, in lecture mode.
+    next,
+    previous,
+    contents,
+    edit,  ///< Opens `part` in the lab or the lesson editor.
+    handout,
+  };
+  Kind kind = Kind::contents;
+  size_t part = 0;
+  size_t step = 0;
+};
 struct ToggleTheme {};
 /// Lets the user pick traces or a history to open.
 struct ChooseFiles {};
@@ -305,7 +328,8 @@ using AppCommand =
                  cmd::ToggleTheme, cmd::ChooseFiles, cmd::TryAssignment, cmd::ReviewHandIn,
                  cmd::ShowSolutionRun, cmd::StartLesson, cmd::EditLesson, cmd::ChooseLecture, cmd::KeepWhatIf,
                  cmd::OpenWork, cmd::FollowRename, cmd::NameExperiment, cmd::NewAssignment, cmd::ExportWork,
-                 cmd::StartSweep, cmd::ReturnToSweep, cmd::WatchSweepRun, cmd::ExportSweepSlide>;
+                 cmd::StartSweep, cmd::ReturnToSweep, cmd::WatchSweepRun, cmd::ExportSweepSlide,
+                 cmd::OpenReadyLecture, cmd::NewLecture, cmd::UseLecture>;
 using PlayerCommand =
     std::variant<cmd::Play, cmd::Pause, cmd::SetSpeed, cmd::Perform, cmd::Step, cmd::StepBack, cmd::ToStart,
                  cmd::ToEnd, cmd::SeekEvent, cmd::SeekTime, cmd::SeekNarration, cmd::Undo, cmd::GoToBranch,

@@ -12,7 +12,7 @@ enum class Section : uint8_t { home, course, lab, practice, reference, teachers,
 /// Each comment says what the request's text holds; where there is none, the text is empty.
 enum class ShareKind : uint8_t {
   link,                ///< Copy a link to the current moment or exam.
-  lesson_link,         ///< Copy a link to an authored lesson. Text: its scenario file.
+  lesson_link,         ///< Copy a link to an authored lesson or to a lecture. Text: its file.
   progress_link,       ///< Copy a link with the user's progress. Text: the URL fragment.
   bug_report,          ///< Text: the report, to which the platform adds a link.
   screenshot,          ///< Save the next frame as a PNG.

@@ -76,6 +76,25 @@ std::string shown_sweep_link() {
   const ui::SweepScreen* screen = Screen::instance().app().shown_sweep_screen();
   return screen != nullptr ? sweep_link(screen->plan()) : "";
 }
+/// Opens a lecture at a part, counted from 1, or for 0 at its contents. Returns why it cannot, or nothing.
+std::string open_lecture(const std::string& text, unsigned part, unsigned step) {
+  const auto opened = Screen::instance().app().open_lecture(text, part != 0 ? std::optional(ui::LecturePlace{part - 1, step}) : std::nullopt);
+  return opened ? "" : opened.error().text;
+}
+/// Returns the members of a link to the lecture that fills the view, or null. Its `step` is the part, and `at` that part's step.
+emscripten::val lecture_link() {
+  const ui::Lecturer& lecturer = Screen::instance().app().lecturer();
+  if (lecturer.shown() == nullptr) return emscripten::val::null();
+  const std::optional<ui::LecturePlace> place = lecturer.place();
+  emscripten::val link = emscripten::val::object();
+  link.set("protocol", std::string());
+  link.set("source", lecturer.shown()->text());
+  link.set("step", static_cast<unsigned>(place ? place->part + 1 : 0));
+  link.set("at", static_cast<unsigned>(place ? place->step : 0));
+  return link;
+}
+bool shows_lecture() { return Screen::instance().app().lecturer().shown() != nullptr; }
+bool names_lecture(const std::string& text) { return is_lecture_text(text); }
 /// Takes the content of the page's text area, which only the Solve screen has.
 void edit_text(const std::string& text) {
   if (ui::SolveScreen* screen = Screen::instance().app().shown_solve_screen()) screen->set_text(text);
@@ -107,7 +126,7 @@ void recall(const std::string& memo) { Screen::instance().app().recall(memo); }
 /// The keys of Next, or of Back, mean nothing at the lesson's end, or beginning.
 bool lesson_leads(bool on) {
   const ui::LessonScreen& lesson = Screen::instance().app().lesson_screen();
-  return !teaching() || lesson.in_what_if() || (on ? lesson.leads_on() : lesson.leads_back());
+  return !teaching() || shows_lecture() || lesson.in_what_if() || (on ? lesson.leads_on() : lesson.leads_back());
 }
 /// A sentence for a name that no exam has; empty: it is asked.
 std::string open_exam(const std::string& id) {
@@ -164,6 +183,10 @@ EMSCRIPTEN_BINDINGS(paxoscope_app) {
   emscripten::function("questionLink", &question_link);
   emscripten::function("openSweep", &open_sweep);
   emscripten::function("sweepLink", &shown_sweep_link);
+  emscripten::function("openLecture", &open_lecture);
+  emscripten::function("lectureLink", &lecture_link);
+  emscripten::function("showsLecture", &shows_lecture);
+  emscripten::function("isLectureText", &names_lecture);
   emscripten::function("editText", &edit_text);
   emscripten::function("atHome", &at_home);
   emscripten::function("syncSettings", &sync_settings);

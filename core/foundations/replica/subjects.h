@@ -154,6 +154,7 @@ struct SubjectCatalogue {
   const char* decided_variable = "";
   const char* accepted_variable = "";  ///< Empty unless a trace reports the accepted ballot.
   Storyline storyline = Storyline::led_log;
+  const SubjectCatalogue* without_futures = nullptr;  ///< The same without Subject::futures, if this has it.
   /// With Storyline::one_value: returns a server's facts. `running` is null while the server is down.
   BallotFacts (*ballot_facts)(const Durable<Command>& disk, const Replica<Command>* running) = nullptr;
 

@@ -12,6 +12,7 @@
 #include "base/words.h"
 #include "work/line_archive.h"
 #include "work/saved_assignment.h"
+#include "work/saved_lecture.h"
 #include "work/saved_run.h"
 
 namespace paxoscope {
@@ -34,9 +35,10 @@ std::string work_file_limit() {
 /// Returns the key that the item's contents have. The key that it states can differ, for example if another
 /// version wrote it.
 std::string content_key(const WorkItem& item) {
-  const Result<WorkItem> resaved = item.summary.kind == WorkKind::assignment
-                                       ? open_saved_assignment(item).map(save_assignment)
-                                       : resave_run(item);
+  const Result<WorkItem> resaved =
+      item.summary.kind == WorkKind::assignment ? open_saved_assignment(item).map(save_assignment)
+      : item.summary.kind == WorkKind::lecture  ? open_saved_lecture(item).and_then(save_lecture)
+                                                : resave_run(item);
   // A later version may have appended fields, which saving again would drop.
   return resaved && resaved->body == item.body ? resaved->summary.key : hex16(hash_of(item.body));
 }

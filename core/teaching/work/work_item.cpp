@@ -9,7 +9,8 @@ namespace paxoscope {
 namespace {
 
 constexpr std::string_view kWorkItemMark = "Paxoscope work item ";
-constexpr uint64_t kWorkItemVersion = 1;
+/// Only a lecture has the newest version, so that earlier releases can open the other items.
+constexpr uint64_t kWorkItemVersion = 2;
 
 /// `kind` stands for the summary's, because a reader has to check it first.
 template <class Archive>
@@ -46,7 +47,8 @@ std::string write_work_item(WorkItem item) {
   auto kind = static_cast<uint8_t>(item.summary.kind);
   visit_summary(writer, item.summary, kind);
   const std::string content = writer.written + item.body;
-  return concat(kWorkItemMark, kWorkItemVersion, "\n", hex16(hash_of(content)), "\n", content);
+  return concat(kWorkItemMark, item.summary.kind == WorkKind::lecture ? kWorkItemVersion : 1, "\n",
+                hex16(hash_of(content)), "\n", content);
 }
 
 Result<WorkItem> read_work_item(std::string_view text) {
@@ -61,7 +63,7 @@ Result<WorkItem> read_work_item(std::string_view text) {
   WorkItem item;
   uint8_t kind = 0;
   visit_summary(reader, item.summary, kind);
-  bool is_valid = !reader.failed && kind <= static_cast<uint8_t>(WorkKind::assignment) &&
+  bool is_valid = !reader.failed && kind <= static_cast<uint8_t>(WorkKind::lecture) &&
                   is_work_key(item.summary.key) && item.summary.sketch.servers.size() <= kMaxServers;
   for (const ClusterSketch::Server& server : item.summary.sketch.servers)
     is_valid = is_valid && server.id >= 1 && server.id <= kMaxServers;

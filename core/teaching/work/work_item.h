@@ -14,7 +14,11 @@ namespace paxoscope {
 inline constexpr size_t kMaxWorkNameBytes = 80;  ///< The limit on a name that the user types.
 
 /// The numbers are part of the format.
-enum class WorkKind : uint8_t { experiment, lesson, assignment };
+enum class WorkKind : uint8_t { experiment, lesson, assignment, lecture };
+/// Returns whether a lecture can contain such an item.
+constexpr bool can_be_part(WorkKind kind) {
+  return kind == WorkKind::experiment || kind == WorkKind::lesson;
+}
 
 /// The cluster in an item's thumbnail.
 struct ClusterSketch {
@@ -40,7 +44,7 @@ struct WorkSummary {
   WorkKind kind = WorkKind::experiment;
   std::string name = {};
   std::string protocol = {};
-  uint32_t steps = 0;          ///< A lesson's steps.
+  uint32_t steps = 0;          ///< A lesson's steps, or a lecture's parts.
   uint64_t changed_ms = 0;     ///< Milliseconds since 1970.
   bool is_handed_out = false;  ///< An assignment's link or package has been made, so edits go to a copy.
   uint32_t namesakes = 0;  ///< How many earlier items had this name. The list shows the second as "Hub (2)".
@@ -49,7 +53,7 @@ struct WorkSummary {
 
 struct WorkItem {
   WorkSummary summary;
-  std::string body;  ///< See saved_run.h and saved_assignment.h.
+  std::string body;  ///< See saved_run.h, saved_assignment.h and saved_lecture.h.
 };
 
 /// Returns the item with a version mark and a checksum.

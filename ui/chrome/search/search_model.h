@@ -44,10 +44,9 @@ class SearchModel {
   [[nodiscard]] bool lacks_scenario_texts() const;
   /// Supplies a scenario's text. The next call of set_query() searches its captions too.
   void add_scenario_text(std::string_view id, std::string toml);
-
- private:
   [[nodiscard]] std::vector<BuiltinScenario> scenarios_with_texts() const;
 
+ private:
   std::vector<std::string>
       supplied_texts_;  ///< By position in builtin_scenarios(); empty until one is supplied.
   std::optional<reference::SearchIndex> index_;

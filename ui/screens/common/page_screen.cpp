@@ -34,15 +34,16 @@ bool PageScreen::draw() {
     return animating;
   }
   if (!shell_.searching) handle_keys();
-  draw_bar(context, bar);
-  draw_page(context, page);
+  const bool has_bar = presentation_scale() == 0 || shell_.searching;
+  if (has_bar) draw_bar(context, bar);
+  draw_page(context, has_bar ? page : view);
   if (!shell_.searching) end_frame(context, page);
   return animating;
 }
 
 void PageScreen::handle_keys() {
   if (shell_.bar.menu != TopMenu::none || menu_is_open()) return;
-  if (key_pressed(ImGuiKey_Escape) && !dismiss_cards() && section() != Section::home)
+  if (key_pressed(ImGuiKey_Escape) && !dismiss_cards() && !take_escape() && section() != Section::home)
     send(cmd::LeaveScreen{});
   for (const unsigned character : typed_shortcuts()) handle_common_key(character);
 }

@@ -18,8 +18,11 @@ class PageScreen : public AppScreen {
   [[nodiscard]] Frame page_frame() const;
 
  protected:
-  /// Fills `area`, which is everything under the navigation bar. The context's frame has no run.
+  /// Fills `area`, which is everything under the navigation bar, or all of a presentation. The context's
+  /// frame has no run.
   virtual void draw_page(Context& context, const Rect& area) = 0;
+  /// Returns whether Escape has been used up, so that it does not close the page.
+  virtual bool take_escape() { return false; }
   [[nodiscard]] HelpWords help(const Frame& frame) const override;
 
  private:

@@ -25,6 +25,7 @@ struct Shell {
   NoticeCard notice{semantics};
   TopBarView bar;
   Progress progress;
+  std::vector<std::string> lecture_places;  ///< See Settings::lectures.
   WorkLibrary work;
   const RevisionRoute* route = nullptr;  ///< The revision route that is selected on the course map, if any.
   uint32_t today = 0;                    ///< Days since 1970; 0 if the platform has not said.

@@ -109,15 +109,9 @@ std::optional<bool> SubjectWorkspace::chosen_following() const {
 }
 
 StepChoice SubjectWorkspace::choice() const {
-  StepChoice choice{.subject = only_subject(),
-                    .is_brief = run_ != nullptr && follows_ && is_ready_made_comparison(*run_)};
-  if (demonstration_ != nullptr)
-    choice.first_us = demonstration_->story_begins_us;
-  else if (run_ != nullptr && stage_end_us(run_->scenario()) != 0)
-    choice.first_us = std::min(stage_end_us(run_->scenario()), kDemonstrationStartUs);
-  else if (run_ != nullptr && run_->scenario().topic == kComparisonTopic && !run_->scenario().steps.empty())
-    choice.first_us = std::max<TimeUs>(run_->scenario().steps.front().at_us, 0);
-  return choice;
+  return {.first_us = run_ != nullptr ? story_start_us(run_->scenario(), demonstration_) : 0,
+          .subject = only_subject(),
+          .is_brief = run_ != nullptr && follows_ && is_ready_made_comparison(*run_)};
 }
 
 bool SubjectWorkspace::work(bool is_playing) {

@@ -92,12 +92,17 @@ static FootPress draw_lecture_buttons(Context& context, const Rect& row, const F
   const BigButton what_if{"lesson what if", "What if…", icon::fork, std::min(css_size, 18.0f)};
   const Rect what_if_at{row.min, {row.min.x + width_of(what_if, 12), row.max.y}};
   const Rect next_at{{row.max.x - width_of(next, css_size * 0.8f), row.min.y}, row.max};
-  const Rect code_at = beside(next_at, row.height(), -px(10)), exit_at = beside(what_if_at, width_of(exit, 12), px(10));
+  const BigButton contents{"lesson contents", "", icon::bars, css_size * 0.85f, false, true, {}, "Contents"};
+  const Rect contents_at = foot.has_contents ? beside(next_at, row.height(), -px(10)) : next_at;
+  const Rect code_at = beside(contents_at, row.height(), -px(10)), exit_at = beside(what_if_at, width_of(exit, 12), px(10));
   FootPress press = FootPress::none;
   // Readers and the keyboard come to Next first.
   if (big_button(context, next_at, next)) press = FootPress::next;
   if (can_share(context, ShareKind::qr_code) && big_button(context, code_at, code)) press = FootPress::code;
   if (can_share(context, ShareKind::qr_code) && hovered(code_at)) tooltip("Show a QR code for this step. Key: I");
+  if (foot.has_contents && big_button(context, contents_at, contents)) press = FootPress::contents;
+  if (foot.has_contents && hovered(contents_at)) tooltip("Contents. Key: C");
+  if (foot.has_contents) rounded_rect(canvas(), grown(contents_at, px(1)), 0, with_alpha(ink.bg0, foot.faded), 0, 0);
   if (hovered(what_if_at)) tooltip("Key: W");
   if (big_button(context, what_if_at, what_if)) press = FootPress::what_if;
   if (big_button(context, exit_at, exit)) press = FootPress::exit;
@@ -128,7 +133,9 @@ FootPress draw_foot(Context& context, const Rect& area, const LessonLook& look, 
     return pressed;
   }
   BigButton next{"lesson next", foot.next, nullptr, look.sizes.next_words, true};
-  const Rect place = place_next(area, look, next);
+  Rect place = place_next(area, look, next);
+  const Rect contents{{area.max.x - px(16) - place.height(), place.min.y}, {area.max.x - px(16), place.max.y}};
+  if (foot.has_contents) place.max.x = std::min(place.max.x, contents.min.x - px(8));
   FootPress press = FootPress::none;
   const float middle = place.middle().y;
   // Readers and the keyboard come to it first.
@@ -138,6 +145,8 @@ FootPress draw_foot(Context& context, const Rect& area, const LessonLook& look, 
   if (big_button(context, back,
                  {"lesson back", foot.back, phone ? nullptr : icon::angle_left, phone ? 14.0f : 15.0f, false, foot.can_back}))
     press = FootPress::back;
+  if (foot.has_contents && big_button(context, contents, {"lesson contents", "", icon::bars, 15, false, true, {}, "Contents"}))
+    press = FootPress::contents;
   if (phone) {
     context.semantics.add("lesson count", SemanticRole::text, note, "", area.min, {area.max.x, area.min.y + px(8)});
     return press;
@@ -149,7 +158,7 @@ FootPress draw_foot(Context& context, const Rect& area, const LessonLook& look, 
     if (big_button(context, last, again)) press = FootPress::again;
   }
   const float left = small ? last.max.x + px(20) : area.min.x + px(32);
-  const float room = (small ? area.max.x : back.min.x) - left - px(16);
+  const float room = (!small ? back.min.x : foot.has_contents ? contents.min.x : area.max.x) - left - px(16);
   const SentenceStyle style{css, css * 1.3f, ink.text2, false, 0, Align::left};
   sentence(&canvas(), {left, middle - sentence(nullptr, {0, 0}, room, style, note) / 2}, room, style, note);
   context.semantics.add("lesson count", SemanticRole::text, note, "", {left, place.min.y},
@@ -157,7 +166,7 @@ FootPress draw_foot(Context& context, const Rect& area, const LessonLook& look, 
   if (foot.minutes_left < 0 || area.width() < px(1100)) return press;
   const std::string minutes =
       foot.minutes_left == 1 ? "About a minute left" : concat("About ", foot.minutes_left, " minutes left");
-  text(canvas(), {area.max.x - px(32), middle}, Align::right, Font::regular, css, ink.text2, minutes);
+  text(canvas(), {foot.has_contents ? contents.min.x - px(16) : area.max.x - px(32), middle}, Align::right, Font::regular, css, ink.text2, minutes);
   return press;
 }
 

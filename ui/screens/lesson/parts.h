@@ -53,9 +53,10 @@ struct FootLook {
   std::string back = "Back", again = "Again";
   int minutes_left = -1;
   bool can_back = false, can_again = false;
+  bool has_contents = false;  ///< The lesson is a part of a lecture.
   float faded = 0;  ///< How far a lecture's buttons have faded since the pointer last moved.
 };
-enum class FootPress : uint8_t { none, next, back, again, code, exit, what_if };
+enum class FootPress : uint8_t { none, next, back, again, code, exit, what_if, contents };
 FootPress draw_foot(Context& context, const Rect& area, const LessonLook& look, const FootLook& foot);
 /// Draws one bar for each step along the top of `area`.
 void draw_progress(const Rect& area, const LessonLook& look, const FootLook& foot);

@@ -189,11 +189,10 @@ LessonScreen::Wish LessonScreen::take_keys(TopBarView& bar) {
   }
   if (what_if_) return what_if_->take_keys(), Wish::none;
   if (shortcut_held() && key_pressed(ImGuiKey_Z) && play_->place() == LessonPlace::task) go_back();
-  if (key_pressed(ImGuiKey_PageUp) || key_pressed(ImGuiKey_LeftArrow)) go_back();
+  if (key_pressed(ImGuiKey_PageUp) || key_pressed(ImGuiKey_LeftArrow)) return press_back();
   const bool on = key_pressed(ImGuiKey_PageDown) || key_pressed(ImGuiKey_RightArrow);
-  if (on && play_->place() != LessonPlace::end)
-    go_on();  // one press too many of a remote begins no other lesson
-  return Wish::none;
+  // One press too many of a remote begins no other lesson.
+  return on && (is_part_ || play_->place() != LessonPlace::end) ? press_next() : Wish::none;
 }
 
 bool LessonScreen::take_character(unsigned character, bool shift, bool letters, Wish& wish) {
@@ -215,11 +214,16 @@ bool LessonScreen::take_character(unsigned character, bool shift, bool letters, 
   switch (character) {
     case 'n':
     case 'N':
-      if (play_->place() != LessonPlace::end) go_on();
+      if (is_part_ || play_->place() != LessonPlace::end) wish = press_next();
       return true;
     case 'p':
     case 'P':
-      return go_back(), true;
+      wish = press_back();
+      return true;
+    case 'c':
+    case 'C':
+      if (is_part_) wish = Wish::contents;
+      return is_part_;
     case 'j':
     case 'J':
       wish = Wish::lab;
@@ -243,7 +247,21 @@ bool LessonScreen::take_character(unsigned character, bool shift, bool letters, 
   }
 }
 
+bool LessonScreen::ends_part() const {
+  // After the last step of a story, the closing screens would only repeat its title.
+  return is_part_ && play_->lesson().answer.empty() && !play_->lesson().concept_question && !play_->has_task() &&
+         play_->lesson().summary.empty() && play_->place() == LessonPlace::step && step() + 1 == steps() &&
+         !playhead_.moving();
+}
+
+LessonScreen::Wish LessonScreen::press_back() {
+  if (is_part_ && play_->is_at_start()) return Wish::previous_part;
+  go_back();
+  return Wish::none;
+}
+
 LessonScreen::Wish LessonScreen::press_next() {
+  if (ends_part()) return story_ && story_->view().finish_motion() ? Wish::none : Wish::next_part;
   if (told_.place == LessonPlace::end && !playhead_.moving()) return Wish::next_lesson;
   go_on();
   return Wish::none;
@@ -256,8 +274,9 @@ LessonScreen::Wish LessonScreen::take_press(FootPress press) {
     case FootPress::next:
       return press_next();
     case FootPress::back:
-      go_back();
-      break;
+      return press_back();
+    case FootPress::contents:
+      return Wish::contents;
     case FootPress::again:
       go_again();
       break;
@@ -291,6 +310,9 @@ LessonScreen::Wish LessonScreen::take_offer(Context& context, Offer::Kind kind) 
 
 FootLook LessonScreen::foot(const std::string& next_title) const {
   FootLook foot = lesson_foot(state(), next_title, ends_route_);
+  foot.has_contents = is_part_;
+  if (is_part_ && !state().is_at(LessonPlace::task)) foot.can_back = true;
+  if (ends_part() || (is_part_ && told_.place == LessonPlace::end)) foot.next = "Next part";
   foot.faded = static_cast<float>(std::clamp((now_s_ - pointer_s_ - kFootStays) / 0.4, 0.0, 1.0));
   return foot;
 }

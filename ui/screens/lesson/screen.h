@@ -26,6 +26,8 @@ class LessonScreen {
   void drop_story() { story_.reset(); }
   /// Says whether the lesson is the last of a revision route, which continues with practice questions.
   void set_ends_route(bool ends) { ends_route_ = ends; }
+  /// Says whether the lesson is a part of a lecture. Its first and last steps then lead to the other parts.
+  void set_lecture_part(bool is_part) { is_part_ = is_part; }
   void stop() { play_.reset(); }
   bool started() const { return play_ != nullptr; }
   /// It fills the view; else the lab does.
@@ -34,7 +36,7 @@ class LessonScreen {
   bool go_to(size_t step);
   void open_lab();
   void return_to_lesson();
-  /// Whether the keys of Next and Back lead anywhere.
+  /// Whether the keys of Next and Back lead anywhere within the lesson.
   bool leads_on() const { return play_->place() != LessonPlace::end; }
   bool leads_back() const { return !play_->is_at_start(); }
   /// As LessonPlay has them.
@@ -70,7 +72,7 @@ class LessonScreen {
   TimeUs shown_us() const { return playhead_.shown_us(); }
 
   /// What a press leads to outside the lesson.
-  enum class Wish : uint8_t { none, lab, next_lesson, code, sheet, scorm };
+  enum class Wish : uint8_t { none, lab, next_lesson, code, sheet, scorm, next_part, previous_part, contents };
   /// `next_title`: of the lesson after this one; empty: there is none.
   Wish draw(Context& context, const Rect& view, TopBarView& bar, const std::string& next_title);
   /// Returns the current step as a figure for `figure_svg`. It is valid until the lesson moves on.
@@ -116,7 +118,10 @@ class LessonScreen {
   void arrive();
   void follow(TaskEffect effect);
   void choose(size_t option);
+  /// Returns whether Next leaves this part of a lecture.
+  bool ends_part() const;
   Wish press_next();
+  Wish press_back();
   Wish take_press(FootPress press);
   Wish take_offer(Context& context, Offer::Kind kind);
   FootLook foot(const std::string& next_title) const;
@@ -133,7 +138,7 @@ class LessonScreen {
   LessonQuestion question_;
   TaskAttempt task_;
   Terms terms_;
-  bool in_lab_ = false, lecture_ = false, ends_route_ = false, exports_packages_ = true;
+  bool in_lab_ = false, lecture_ = false, ends_route_ = false, is_part_ = false, exports_packages_ = true;
   double now_s_ = 0, pointer_s_ = 0;  ///< when the pointer moved last
   Rect scrolling_;                    ///< LessonLook::scrolling of the last frame.
   float head_height_ = 0;  ///< Of the last frame's text, in CSS pixels.

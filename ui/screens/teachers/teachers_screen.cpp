@@ -2,6 +2,7 @@
 
 #include "ui/chrome/navigation.h"
 #include "ui/kit/widgets.h"
+#include "ui/screens/lecture/ready_lectures.h"
 
 namespace paxoscope::ui {
 
@@ -52,6 +53,13 @@ void TeachersScreen::draw_page(Context& context, const Rect& area) {
 }
 
 void TeachersScreen::draw_teaching(Context& context, Form& form) {
+  form.heading("Ready-made lectures");
+  form.paragraph(
+      "Each takes about 45 minutes, and has one link and one handout. Present it as it is, or copy and "
+      "change it.");
+  for (size_t i = 0; i < ready_lectures().size(); ++i)
+    if (form.action(ready_lectures()[i].title, ButtonStyle::filled)) ask(context, cmd::OpenReadyLecture{i});
+  if (form.action("Make your own lecture")) ask(context, cmd::NewLecture{});
   form.heading("Lecture mode");
   form.paragraph(
       "In any lesson, choose Lecture or press Q to present it full screen. A presentation remote moves "

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "ui/chrome/marks.h"
 #include "ui/chrome/wrapped_text.h"
+#include "ui/kit/checkbox.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/cluster/small_stage.h"
 
@@ -16,7 +17,7 @@ namespace paxoscope::ui {
 namespace {
 
 /// Indexed by WorkKind.
-constexpr const char* kWorkKindNames[] = {"Experiment", "Lesson", "Assignment"};
+constexpr const char* kWorkKindNames[] = {"Experiment", "Lesson", "Assignment", "Lecture"};
 
 std::string age_text(uint64_t changed_ms, uint64_t now_ms) {
   const uint64_t minutes = (now_ms - std::min(changed_ms, now_ms)) / 60'000, days = minutes / 1440;
@@ -58,6 +59,7 @@ std::string draw_work_caption(const Rect& line, const WorkLibrary::Entry& entry,
   const std::string age = is_unsaved ? "Not saved" : age_text(summary.changed_ms, now_ms);
   std::string details = concat(" · ", protocol_name(summary.protocol));
   if (summary.kind == WorkKind::lesson) details += concat(" · ", quantity(summary.steps, "step"));
+  if (summary.kind == WorkKind::lecture) details = concat(" · ", quantity(summary.steps, "part"));
   if (summary.is_handed_out) details = concat(" · handed out", details);
   const float middle = line.middle().y;
   const float right = line.max.x - px(8) -
@@ -85,7 +87,7 @@ std::string work_name(const WorkLibrary::Entry& entry) {
 }
 
 bool draw_work_card(Context& context, PageScroll& scroll, const Rect& card, const WorkLibrary::Entry& entry,
-                    uint64_t now_ms, bool is_selected) {
+                    uint64_t now_ms, bool is_selected, std::vector<std::string>& ticked) {
   rounded_rect(canvas(), card, px(8), ink.bg1, is_selected ? ink.accent : ink.line, px(1));
   const std::string name = work_name(entry);
   const float left = card.min.x + px(14), right = card.max.x - px(14), height = control_height();
@@ -95,7 +97,10 @@ bool draw_work_card(Context& context, PageScroll& scroll, const Rect& card, cons
   rounded_rect(canvas(), picture, px(6), ink.bg0, 0, 0);
   std::string caption;
   if (entry.summary) {
-    draw_sketch(grown(picture, -px(6)), entry.summary->sketch);
+    if (entry.summary->kind == WorkKind::lecture)
+      text(canvas(), picture.middle(), Align::centre, Font::icon, 40, ink.text3, icon::desktop);
+    else
+      draw_sketch(grown(picture, -px(6)), entry.summary->sketch);
     caption =
         draw_work_caption({{left, picture.max.y + px(8)}, {right, picture.max.y + px(28)}}, entry, now_ms);
   } else {
@@ -125,6 +130,17 @@ bool draw_work_card(Context& context, PageScroll& scroll, const Rect& card, cons
     offer("Open", WorkUse::open);
     if (!phone()) offer("Present", WorkUse::present);
     if (kind == WorkKind::assignment || (kind == WorkKind::lesson && !phone())) offer("Edit", WorkUse::edit);
+  }
+  if (entry.summary && can_be_part(entry.summary->kind)) {
+    const auto place = std::find(ticked.begin(), ticked.end(), entry.key);
+    const std::string key = concat("tick ", entry.key),
+                      number = place != ticked.end() ? concat(place - ticked.begin() + 1) : "";
+    const ImVec2 corner{picture.min.x + px(6), picture.min.y};
+    if (context.semantics.focused(key)) scroll.follow_focus(context, key, card);
+    if (checkbox(context, key, {corner, {corner.x + px(48), corner.y + height}}, number, !number.empty(),
+                 concat("Put ", name, " in a lecture")) &&
+        std::erase(ticked, entry.key) == 0)
+      ticked.push_back(entry.key);
   }
   return press("More for", more, ButtonStyle::plain, icon::ellipsis);
 }

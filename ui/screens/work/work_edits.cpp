@@ -8,13 +8,21 @@
 #include "base/text.h"
 #include "base/words.h"
 #include "work/saved_assignment.h"
+#include "work/saved_lecture.h"
 #include "work/saved_run.h"
 
 namespace paxoscope::ui {
 namespace {
 
 Result<WorkItem> renamed_item(const WorkItem& item, const std::string& name) {
-  if (item.summary.kind != WorkKind::assignment) return rename_saved_run(item, name);
+  if (can_be_part(item.summary.kind)) return rename_saved_run(item, name);
+  if (item.summary.kind == WorkKind::lecture) {
+    Result<Lecture> lecture = open_saved_lecture(item);
+    if (lecture) lecture->title = name;
+    Result<WorkItem> renamed = lecture.and_then(save_lecture);
+    if (renamed) renamed->summary.changed_ms = item.summary.changed_ms;
+    return renamed;
+  }
   Result<AssignmentForm> form = open_saved_assignment(item);
   if (!form) return fail(form.error().text);
   form->choices.title = name;

@@ -65,13 +65,18 @@ void WorkScreen::apply(const Command& command) {
 WorkScreen::Entries WorkScreen::filtered(Entries all) const {
   const std::string query = ascii_lowercase(filter_.query.data());
   std::erase_if(all, [&](const WorkLibrary::Entry* entry) {
-    if (kind_ && (!entry->summary || entry->summary->kind != kind_)) return true;
+    // A phone has no room for another tab, so lectures are listed with lessons.
+    const auto listed_as = [](WorkKind kind) { return kind == WorkKind::lecture ? WorkKind::lesson : kind; };
+    if (kind_ && (!entry->summary || listed_as(entry->summary->kind) != kind_)) return true;
     return !query.empty() && ascii_lowercase(work_name(*entry)).find(query) == std::string::npos;
   });
   return all;
 }
 
-void WorkScreen::draw_page(Context& context, const Rect& area) {
+void WorkScreen::draw_page(Context& context, const Rect& page) {
+  std::erase_if(ticked_, [&](const std::string& key) { return shell_.work.find(key) == nullptr; });
+  const Rect area{page.min, {page.max.x, page.max.y - (ticked_.empty() ? 0 : control_height() + px(20))}};
+  if (!ticked_.empty()) draw_lecture_bar(context, {{page.min.x, area.max.y}, page.max});
   if (popup_ == Popup::none && shortcut_held() && key_pressed(ImGuiKey_Z)) ask(context, cmd::Undo{});
   {
     const Within within(context, area);
@@ -198,7 +203,7 @@ float WorkScreen::draw_cards(Context& context, const Rect& row, const Entries& l
     const WorkLibrary::Entry& entry = *listed[i];
     const bool is_selected =
         (popup_ == Popup::item_menu || popup_ == Popup::rename) && entry.key == selected_;
-    if (draw_work_card(context, scroll_, card, entry, now_ms, is_selected)) {
+    if (draw_work_card(context, scroll_, card, entry, now_ms, is_selected, ticked_)) {
       popup_ = Popup::item_menu;
       selected_ = entry.key;
       popup_at_ = {card.max.x - px(168), card.min.y + px(44)};
@@ -210,13 +215,25 @@ float WorkScreen::draw_cards(Context& context, const Rect& row, const Entries& l
   return top + pitch;
 }
 
+void WorkScreen::draw_lecture_bar(Context& context, const Rect& bar) {
+  canvas().AddRectFilled(bar.min, bar.max, ink.bg1);
+  hairline(canvas(), bar.min, {bar.max.x, bar.min.y}, ink.line);
+  const std::string word = concat("Make a lecture of ", quantity(ticked_.size(), "item"));
+  const BarButton look{.word = word, .icon = icon::desktop, .style = ButtonStyle::primary, .bold = true};
+  if (bar_button(context, "work lecture",
+                 around(bar.middle(), std::round(bar_button_width(look) / 2), control_height() / 2), look))
+    ask(context, cmd::NewLecture{ticked_});
+}
+
 void WorkScreen::draw_new_menu(Context& context) {
-  const Command commands[] = {cmd::LoadScenario{kEmptyLab}, cmd::MakeLesson{}, cmd::NewAssignment{}};
+  const Command commands[] = {cmd::LoadScenario{kEmptyLab}, cmd::MakeLesson{}, cmd::NewLecture{},
+                              cmd::NewAssignment{}};
   const std::vector<MenuEntry> entries = {{.label = "Experiment", .icon = icon::flask},
                                           {.label = "Lesson",
                                            .hint = phone() ? "needs a larger screen" : "",
                                            .icon = icon::book,
                                            .enabled = !phone()},
+                                          {.label = "Lecture", .icon = icon::desktop},
                                           {.label = "Assignment", .icon = icon::flag}};
   const int chosen = popup_menu(context, "new work", popup_at_, shell_.view, "", entries, 180);
   if (chosen != kMenuOpen) popup_ = Popup::none;

@@ -284,6 +284,13 @@ Scenario demonstration_scenario(const Demonstration& demonstration, const RunOpt
   return is_open ? scenario_with_steps(demonstration, servers, script.steps + script.follow_up) : scenario;
 }
 
+TimeUs story_start_us(const Scenario& scenario, const Demonstration* demonstration) {
+  if (demonstration != nullptr) return demonstration->story_begins_us;
+  if (stage_end_us(scenario) != 0) return std::min(stage_end_us(scenario), kDemonstrationStartUs);
+  const bool is_comparison = scenario.topic == kComparisonTopic && !scenario.steps.empty();
+  return is_comparison ? std::max<TimeUs>(scenario.steps.front().at_us, 0) : 0;
+}
+
 std::unique_ptr<Run> start_demonstration(const Demonstration& demonstration, RunOptions options) {
   const Scenario scenario = demonstration_scenario(demonstration, options);
   options.servers = 0;

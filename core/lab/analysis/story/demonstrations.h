@@ -49,6 +49,10 @@ std::span<const ReadyMadeComparison> ready_made_comparisons();
 /// Returns whether `run` is one of them, in which the user has not acted.
 bool is_ready_made_comparison(const Run& run);
 
+/// Returns when the story of `scenario` begins. Earlier steps only set the stage. `demonstration` is null
+/// unless it is one.
+TimeUs story_start_us(const Scenario& scenario, const Demonstration* demonstration);
+
 /// Creates the run at the moment at which it opens.
 std::unique_ptr<Run> start_demonstration(const Demonstration& demonstration, RunOptions options);
 

@@ -7,6 +7,13 @@
 
 namespace paxoscope {
 
+const SubjectCatalogue* told_subjects(const Simulation& simulation) {
+  const SubjectCatalogue* all = simulation.protocol().info().subjects;
+  const bool hides =
+      !simulation.scenario().shows_futures && all != nullptr && all->without_futures != nullptr;
+  return hides ? all->without_futures : all;
+}
+
 Story::Story(ObservedRun run, const SubjectCatalogue& catalogue) : account_(run, catalogue) {}
 
 StoryEnd::Kind Story::find_end() {

@@ -12,6 +12,9 @@
 
 namespace paxoscope {
 
+/// Returns the subjects that the run's story is told in, or null if its protocol has none.
+const SubjectCatalogue* told_subjects(const Simulation& simulation);
+
 /// It advances an account until the run has come to rest, which may be after the scenario's end. So it looks
 /// ahead of the run, and never moves it.
 class Story {

@@ -22,7 +22,7 @@ bool is_action_step(const StoryStep& step) {
 
 const SubjectCatalogue* subjects_of(const Run* run) {
   if (run == nullptr) return nullptr;
-  const SubjectCatalogue* own = run->simulation().protocol().info().subjects;
+  const SubjectCatalogue* own = told_subjects(run->simulation());
   if (own == nullptr || run->beside() == nullptr) return own;
   const SubjectCatalogue* other = subjects_of(run->beside());
   return other != nullptr && own->has_leader() && other->has_leader() ? own : nullptr;
@@ -43,8 +43,7 @@ Subject view_at_step(const SubjectCatalogue& catalogue, const StoryStep& step, s
 
 StoryPlayer::StoryPlayer(const Run& run, const StepChoice& choice) : run_(&run), choice_(choice) {
   for (const Run* side : {&run, run.beside()})
-    if (side != nullptr)
-      stories_.emplace_back(side->simulation(), *side->simulation().protocol().info().subjects);
+    if (side != nullptr) stories_.emplace_back(side->simulation(), *told_subjects(side->simulation()));
 }
 
 StoryPlayer::StoryPlayer(const Recording& recording, const SubjectCatalogue& catalogue)

@@ -54,7 +54,7 @@ Result<ToldStory> tell_story(const Run& original, TimeUs until_us, uint64_t unti
   if (!played) return tl::unexpected<Error>(played.error());
   Run& run = **played;
   const uint64_t last_event = std::min(run.event(), until_event);
-  Story story(run.simulation(), *run.simulation().protocol().info().subjects);
+  Story story(run.simulation(), *told_subjects(run.simulation()));
   story.advance();
 
   ToldStory told;

@@ -38,7 +38,7 @@ class Loader : private StepReader {
         {"title",   "topic",         "summary",   "protocols",       "duration",      "without",
          "cluster", "network",       "disk",      "options",         "client",        "step",
          "expect",  "lesson",        "task",      "concept",         "right",         "region",
-         "server",  "optimizations", "byzantine", "separate_events", "marks_servers", "seed"});
+         "server",  "optimizations", "byzantine", "separate_events", "marks_servers", "seed", "shows_futures"});
     for (const char* key : {"title", "duration"}) reader_.require(root, "in the scenario", key);
     read_head(root);
     read_cluster(root);
@@ -59,6 +59,7 @@ class Loader : private StepReader {
     scenario_.separate_events = !uses_clock_events(scenario_);
     reader_.boolean(root, "separate_events", scenario_.separate_events);
     reader_.boolean(root, "marks_servers", scenario_.marks_servers);
+    reader_.boolean(root, "shows_futures", scenario_.shows_futures);
     if (!world().names.empty()) mark_bare_servers(scenario_);
     return std::move(scenario_);
   }

@@ -312,6 +312,7 @@ struct Scenario {
   std::optional<RightSide> right;
   std::string edited_source =
       {};  ///< The scenario's TOML text if the user changed its setup or its file, so that links store it.
+  bool shows_futures = true;  ///< False: no step or picture is about futures or the shadow log. The run is the same.
   bool states_topics = false;  ///< False: the topics of its pictures come from infer_topics_from_narration().
   std::string logs_warning = {};  ///< The ParsedLogs::warning of its initial logs.
   bool separate_events = true;    ///< False: logical clocks count a receipt and the reply to it as one event.

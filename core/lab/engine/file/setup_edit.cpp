@@ -135,6 +135,7 @@ Result<std::string> rewrite_setup(const Scenario& scenario, const WorldConfig& w
   edited.switches_off = scenario.switches_off;
   edited.right = scenario.right;
   edited.marks_servers = scenario.marks_servers;
+  edited.shows_futures = scenario.shows_futures;
   edited.protocols = scenario.protocols;
   std::erase(edited.protocols, protocol);
   edited.protocols.insert(edited.protocols.begin(), protocol);

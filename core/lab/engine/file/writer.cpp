@@ -86,6 +86,7 @@ class Writer : TomlWriter {
     if (scenario_.separate_events != by_default)
       key("separate_events", scenario_.separate_events ? "true" : "false");
     if (scenario_.marks_servers) key("marks_servers", "true");
+    if (!scenario_.shows_futures) key("shows_futures", "false");
   }
 
   static std::string names(const std::vector<ServerId>& servers) {

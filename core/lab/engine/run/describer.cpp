@@ -192,6 +192,13 @@ void mark_changed_values(Observation& seen, const Observation& before) {
   }
 }
 
+/// Makes the run look like one of a protocol without a shadow log.
+void hide_futures(Observation& seen) {
+  seen.has_shadow_log = false;
+  seen.lives.clear();
+  for (ServerView& server : seen.servers) server.shadow_log = {};
+}
+
 }  // namespace
 
 const Describer::ReplayedEvent& Describer::current_event() const {
@@ -303,6 +310,7 @@ Observation Describer::complete(Observation seen, const LogWindow& window) const
   const bool has_registers = kind_of(seen).has_registers;
   if (has_registers) seen.zones = zones_of(seen.operations);
   mark_order(seen.operations, state.checker.applied(), state.checker.history(), has_registers);
+  if (seen.has_shadow_log && !simulation_.scenario().shows_futures) hide_futures(seen);
   seen.event = describe_event(replayed.parts, seen);
   if (replayed.before) add_global_outcomes(seen.event, *replayed.before, state, names);
   explain_by_evidence(seen);

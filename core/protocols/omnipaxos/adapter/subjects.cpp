@@ -109,10 +109,11 @@ constexpr SubjectInfo kSubjectList[] = {
     {Subject::reconfiguration, "Reconfiguration", kReconfigurationStages},
 };
 
-}  // namespace
+constexpr SubjectInfo kPaperSubjectList[] = {kSubjectList[0], kSubjectList[1], kSubjectList[2],
+                                             kSubjectList[4]};
 
-constinit const SubjectCatalogue kSubjects = {
-    .subjects = kSubjectList,
+constexpr SubjectCatalogue kPaperSubjects = {
+    .subjects = kPaperSubjectList,
     .log_order = LogOrder::accepted_epoch,
     .epoch_heading = "Promised",
     .log_epoch_heading = "Accepted in",
@@ -125,5 +126,14 @@ constinit const SubjectCatalogue kSubjects = {
     .epoch_variable = "promisedRnd",
     .decided_variable = "decidedIdx",
     .accepted_variable = "acceptedRnd"};
+
+}  // namespace
+
+constinit const SubjectCatalogue kSubjects = [] {
+  SubjectCatalogue all = kPaperSubjects;
+  all.subjects = kSubjectList;
+  all.without_futures = &kPaperSubjects;
+  return all;
+}();
 
 }  // namespace paxoscope::omnipaxos

@@ -27,21 +27,23 @@ constexpr char kHandoutStyle[] =
     ".pictures{display:flex;flex-wrap:wrap;gap:2mm 2%;align-items:center;justify-content:center}"
     ".half{width:49%}.whole{width:100%}svg{display:block;width:100%;height:auto}"
     ".question{font-weight:600;margin-top:3mm}ul{list-style:none;padding:0;margin:0}li{margin:1mm 0}"
-    "li::before{content:'\\2610\\a0'}.answers{break-before:page}"
+    "article{margin-top:10mm}ul li::before{content:'\\2610\\a0'}.answers{break-before:page}"
     ".answers li::before,.summary li::before{content:none}.summary ul{list-style:disc;padding-left:5mm}";
 
 class HandoutWriter {
  public:
-  explicit HandoutWriter(Run& run)
-      : run_(run), scenario_(run.named_scenario()), steps_(run.lesson()), story_(LessonStory::of(run)) {}
+  /// `drawings` counts the figures of the whole document.
+  HandoutWriter(Run& run, int& drawings)
+      : run_(run),
+        scenario_(run.named_scenario()),
+        steps_(run.lesson()),
+        story_(LessonStory::of(run)),
+        drawings_(drawings) {}
 
   Result<std::string> write() {
     const Lesson& about = *scenario_.lesson;
-    const std::string title = xml_escaped(scenario_.title);
-    std::string html =
-        concat("<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>", title, "</title><style>",
-               kHandoutStyle, "</style>\n<h1>", title, "</h1>\n<p>", xml_escaped(about.track), " · ",
-               about.minutes, " minutes · ", marked_html(about.learnt), "</p>\n");
+    std::string html = concat("<h1>", xml_escaped(scenario_.title), "</h1>\n<p>", xml_escaped(about.track),
+                              " · ", about.minutes, " minutes · ", marked_html(about.learnt), "</p>\n");
     for (size_t position = 0; position < steps_.size(); ++position) {
       const LessonStep& step = steps_[position];
       if (!play_to_step(run_, position))
@@ -58,9 +60,9 @@ class HandoutWriter {
         if (last->answers[i].right) right = i;
       html += concat("<section>", question(*last, right), "</section>\n");
     }
+    if (answers_.empty() && about.answer.empty()) return html + summary();
     return concat(html, "<section class=\"answers\"><h2>Answers</h2>\n<ul>\n", answers_, "</ul>\n<p>",
-                  marked_html(about.learnt), " ", marked_html(about.answer), "</p></section>\n", summary(),
-                  "</html>\n");
+                  marked_html(about.learnt), " ", marked_html(about.answer), "</p></section>\n", summary());
   }
 
  private:
@@ -144,23 +146,50 @@ class HandoutWriter {
   const Scenario& scenario_;
   const std::vector<LessonStep> steps_;
   std::unique_ptr<LessonStory> story_;  ///< Null unless the lesson was made from a story.
+  int& drawings_;
   std::string answers_;
-  int drawings_ = 0;
   int questions_ = 0;
 };
+
+Result<std::string> handout_body(const Scenario& lesson, const RunOptions& options, int& drawings) {
+  auto run = Run::create(lesson, options);
+  if (!run) return tl::unexpected<Error>(run.error());
+  const ThemeName shown = ink.name;
+  use_theme(ThemeName::light);
+  auto body = HandoutWriter(**run, drawings).write();
+  use_theme(shown);
+  return body;
+}
+
+std::string handout_document(const std::string& title, const std::string& body) {
+  return concat("<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>", xml_escaped(title),
+                "</title><style>", kHandoutStyle, "</style>\n", body, "</html>\n");
+}
 
 }  // namespace
 
 Result<std::string> lesson_sheet(const Scenario& lesson, const RunOptions& options) {
   if (!lesson.lesson)
     return fail(concat(quote(lesson.title), " is not a lesson. Only lessons can be exported as handouts."));
-  auto run = Run::create(lesson, options);
-  if (!run) return tl::unexpected<Error>(run.error());
-  const ThemeName shown = ink.name;
-  use_theme(ThemeName::light);
-  auto sheet = HandoutWriter(**run).write();
-  use_theme(shown);
-  return sheet;
+  int drawings = 0;
+  return handout_body(lesson, options, drawings).map([&](const std::string& body) {
+    return handout_document(lesson.title, body);
+  });
+}
+
+Result<std::string> lecture_sheet(const std::string& title, std::span<const HandoutPart> parts) {
+  std::string html = concat("<h1>", xml_escaped(title), "</h1>\n<ol>");
+  for (const HandoutPart& part : parts) html += concat("<li>", xml_escaped(part.title), "</li>");
+  html += "</ol>\n";
+  int drawings = 0;
+  for (const HandoutPart& part : parts) {
+    const Result<std::string> body =
+        part.lesson ? handout_body(*part.lesson, {"", part.lesson->seed, {}}, drawings)
+                    : concat("<h1>", xml_escaped(part.title), "</h1>\n<p>", xml_escaped(part.text), "</p>\n");
+    if (!body) return body;
+    html += concat("<article>", *body, "</article>\n");
+  }
+  return handout_document(title, html);
 }
 
 }  // namespace paxoscope::ui

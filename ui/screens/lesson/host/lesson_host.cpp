@@ -21,11 +21,12 @@ void LessonHost::start(std::unique_ptr<LessonPlay> play, bool draft) {
   reset_views();
   lesson_.start(std::move(play));
   draft_ = draft;
+  next_part_.reset();
   noted_step_.reset();
 }
 
 void LessonHost::choose_next() {
-  const BuiltinScenario* current = draft_ ? nullptr : find_builtin(lesson_.scenario().id);
+  const BuiltinScenario* current = draft_ || next_part_ ? nullptr : find_builtin(lesson_.scenario().id);
   const bool has_next = current != nullptr && current != &all_builtins().back() && current[1].minutes != 0;
   next_ = has_next ? current + 1 : nullptr;
   finished_route_ = nullptr;
@@ -38,6 +39,7 @@ void LessonHost::choose_next() {
     }
   }
   lesson_.set_ends_route(finished_route_ != nullptr);
+  lesson_.set_lecture_part(is_lecture_part());
 }
 
 float LessonHost::presentation_scale() const {
@@ -46,7 +48,7 @@ float LessonHost::presentation_scale() const {
 
 bool LessonHost::draw() {
   choose_next();  // The route can change on the course map while this lesson stays open.
-  const bool is_own = find_builtin(lesson_.scenario().id) == nullptr && !in_lms_package();
+  const bool is_own = find_builtin(lesson_.scenario().id) == nullptr && !in_lms_package() && !next_part_;
   shell_.bar.editing = draft_ ? LessonEditing::draft : is_own ? LessonEditing::own : LessonEditing::none;
   handle_keys();
   bool animating = lesson_.advance(shell_.now_s, shell_.reduced_motion);
@@ -56,8 +58,8 @@ bool LessonHost::draw() {
       .scenario = lesson_.scenario(), .lesson = no_steps, .shown_us = lesson_.shown_us()};
   const Frame frame{setting, lesson_.seen(), lesson_.run()->timeline()};
   Context context = begin_frame(frame, animating);
-  const LessonScreen::Wish wish =
-      lesson_.draw(context, shell_.view, shell_.bar, next_ != nullptr ? next_->title : "");
+  const LessonScreen::Wish wish = lesson_.draw(context, shell_.view, shell_.bar,
+                                               next_part_.value_or(next_ != nullptr ? next_->title : ""));
   if (shell_.bar.menu == TopMenu::share)
     draw_figure_menu(context, shell_.view, shell_.bar, lesson_, figure_options_);
   end_frame(context, shell_.view);
@@ -92,7 +94,12 @@ void LessonHost::handle_keys() {
 
 void LessonHost::follow(LessonScreen::Wish wish) {
   using Wish = LessonScreen::Wish;
+  using Use = cmd::UseLecture::Kind;
   if (wish == Wish::none) return;
+  if (wish == Wish::next_part || (wish == Wish::next_lesson && next_part_))
+    return send(cmd::UseLecture{Use::next});
+  if (wish == Wish::previous_part) return send(cmd::UseLecture{Use::previous});
+  if (wish == Wish::contents) return send(cmd::UseLecture{Use::contents});
   if (draft_) return send(cmd::LeaveScreen{});
   if (wish == Wish::next_lesson && finished_route_ != nullptr)
     return send(practise_lessons(finished_route_->lessons, shell_.now_s));
@@ -150,6 +157,7 @@ HelpWords LessonHost::help(const Frame& /*frame*/) const {
            {"Shift 1–6", "remove a vote"},
            {"J", "switch between lesson and lab"},
            {"Q", "lecture mode"},
+           {"C", "contents of a lecture with several parts"},
            {"W", "what if… (lecture mode)"},
            {"K", "ask the step's question (lecture mode)"},
            {"I", "QR code for this step (lecture mode)"},

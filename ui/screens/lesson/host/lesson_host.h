@@ -3,6 +3,8 @@
 
 #include <memory>
 #include <optional>
+#include <string>
+#include <utility>
 
 #include "scenarios/builtin.h"
 #include "ui/screens/common/screen.h"
@@ -20,6 +22,9 @@ class LessonHost final : public AppScreen {
   LessonScreen& lesson() { return lesson_; }
   [[nodiscard]] const LessonScreen& lesson() const { return lesson_; }
   [[nodiscard]] bool is_draft() const { return draft_ && lesson_.started(); }
+  /// Makes the open lesson a part of a lecture, which goes on with `next_title`, or else ends that.
+  void set_lecture_part(std::optional<std::string> next_title) { next_part_ = std::move(next_title); }
+  [[nodiscard]] bool is_lecture_part() const { return next_part_.has_value(); }
   /// Saves the open "What if…" in My work, or copies a link to it.
   void keep_what_if(bool as_link);
 
@@ -45,6 +50,7 @@ class LessonHost final : public AppScreen {
   const RevisionRoute* finished_route_ = nullptr;  ///< The selected route, if this lesson is its last.
   FigureOptions figure_options_;
   bool draft_ = false;
+  std::optional<std::string> next_part_;
   std::optional<size_t> noted_step_;  ///< The step that was last recorded in the progress.
 };
 
