@@ -10,7 +10,7 @@ TEST_CASE("a narrow bar offers the protocols as a menu, the scenario's own first
   CHECK(shown.value("Protocol") == "Raft + both");
   shown.press("Protocol");
   CHECK(shown.value("Raft + both").empty());
-  CHECK(shown.value("OmniPaxos") == "not scripted");
+  CHECK(shown.value("OmniPaxos") == "texts may not fit");
   shown.press("OmniPaxos");
   CHECK(shown.app.run()->options().protocol == "omnipaxos");
   CHECK(shown.value("Protocol") == "OmniPaxos");

@@ -272,7 +272,8 @@ bool draw_subject_controls(Context& context, const Rect& area, RunMenu& menu, bo
   hairline(canvas(), area.min, {area.max.x, area.min.y}, ink.line);
   const bool playing = context.frame.playing || next.is_automatic;
   Controls steps = {
-      command_control(context, "previous step", {.word = "Back", .icon = icon::angle_left},
+      command_control(context, "previous step",
+                      {.word = "Back", .icon = icon::angle_left, .enabled = !next.is_calm},
                       cmd::StepStory{true}),
       command_control(context, "next step",
                       {.word = area.width() >= px(1100) ? next.word : next.short_word,
@@ -301,14 +302,19 @@ bool draw_subject_controls(Context& context, const Rect& area, RunMenu& menu, bo
               top = std::round(area.middle().y - px(16));
   const float left = draw_control_row(context, steps, {area.min.x + margin, top}, gap);
   if (context.frame.read_only) return false;
-  const Controls actions = subject_action_controls(context);
+  Controls actions = subject_action_controls(context);
+  if (next.is_calm)
+    std::erase_if(actions, [](const Control& control) {
+      const std::string_view key = control.key;
+      return key == "heal" || key == "members" || key == "add fault";
+    });
   const Controls edits = {experiment_control(context, next.shows_experiment, area.width() >= px(1000)),
                           undo_control(context, undo_label(menu),
                                        has_action_to_undo(context.frame) || menu.undo_restores, is_wide)};
   const float right = area.max.x - margin - row_width(edits, gap) + gap;
   const float usual = std::round(std::min(area.width() * 0.34f, right - px(530)));
   draw_control_row(context, actions, {is_wide ? std::max(left + px(8), usual) : left, top}, gap);
-  draw_control_row(context, edits, {right, top}, gap);
+  if (!next.is_calm || menu.undo_restores) draw_control_row(context, edits, {right, top}, gap);
   return false;
 }
 

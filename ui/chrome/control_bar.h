@@ -15,6 +15,7 @@ struct NextButton {
   bool is_at_rest = false;               ///< Next has nowhere to go, so it does not stand out.
   bool is_automatic = false;             ///< Play is telling the story.
   bool shows_experiment = false;
+  bool is_calm = false;  ///< It is the lab's start, which has only the first three actions.
 };
 
 /// Draws the row of controls. In a narrow row, the playback buttons lose their words before the actions do.

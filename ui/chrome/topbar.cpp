@@ -104,10 +104,13 @@ void protocol_menu(Context& context, const Rect& whole, float top, TopBarView& v
   size_t own = 0;
   const std::vector<std::string> ids = ordered_protocols(context.frame.scenario, &own);
   std::vector<MenuEntry> entries;
-  const bool scripted = own > 0 && !context.frame.scenario.steps.empty();
+  const std::vector<ScenarioStep>& steps = context.frame.scenario.steps;
+  const bool is_narrated = own > 0 && std::any_of(steps.begin(), steps.end(), [](const ScenarioStep& step) {
+                             return !step.title.empty();
+                           });
   for (const std::string& id : ids)
     entries.push_back({.label = protocol_name(id),
-                       .hint = scripted && entries.size() >= own ? "not scripted" : "",
+                       .hint = is_narrated && entries.size() >= own ? "texts may not fit" : "",
                        .checked = id == context.frame.observation.protocol,
                        .separator_above = entries.size() == own && own > 0});
   bool& replays = context.memory.of<bool>(kReplaysActions);

@@ -206,6 +206,8 @@ struct ShowStoryStep {
 struct FollowStory {
   bool follows = true;
 };
+/// Lets the lab's start show all of its offers and controls.
+struct ShowMoreToTry {};
 /// Opens or closes the list of the experiment's actions.
 struct ShowExperiment {
   bool is_shown = true;
@@ -338,7 +340,7 @@ using ViewCommand =
     std::variant<cmd::SelectServer, cmd::OpenMenu, cmd::ToggleChosen, cmd::ShowStage, cmd::ShowPanel,
                  cmd::OpenMessageFilter, cmd::TogglePresenter, cmd::MarkMoment, cmd::Unmark, cmd::SetPauses,
                  cmd::ShowKnownBug, cmd::ReturnToTest, cmd::ShowSubject, cmd::StepStory, cmd::ShowStoryStep,
-                 cmd::FollowStory, cmd::AskClass, cmd::ShowExperiment>;
+                 cmd::FollowStory, cmd::ShowMoreToTry, cmd::AskClass, cmd::ShowExperiment>;
 using SimulationCommand =
     std::variant<cmd::Answer, cmd::MarkBranch, cmd::CompareWith, cmd::RestoreRun, cmd::StartOver,
                  cmd::ApplySetup, cmd::ExtendRun, cmd::SetProtocol, cmd::SetServers, cmd::Demonstrate>;

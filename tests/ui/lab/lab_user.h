@@ -14,13 +14,14 @@
 
 namespace paxoscope::ui::subjects_test {
 
-/// Opens the lab as a newcomer does.
+/// Opens the lab as a newcomer does, and asks for all of its controls unless `is_calm`.
 struct Lab : Shown {
-  explicit Lab(int width = 1280, int height = 720) : Shown("lab", 0, width) {
+  explicit Lab(int width = 1280, int height = 720, bool is_calm = false) : Shown("lab", 0, width) {
     start(width, height);
     app.load(nullptr);
     app.navigate_to(Section::lab);
     settle();
+    if (!is_calm) press("More to try");
   }
 
   std::string headline() {

@@ -89,4 +89,26 @@ TEST_CASE("motion: Play tells the steps of Next at reading pace, and stops at re
   CHECK(lab.find("Play") != nullptr);
 }
 
+TEST_CASE("motion: Play at the lab's start shows a first step at once") {
+  Lab lab(1280, 720, true);
+  const std::string start = lab.headline();
+  lab.app.semantics().activate(lab.find("Play")->id);
+  for (int frame = 0; frame < 10; ++frame) lab.app.frame(lab.now += 0.02);
+  CHECK(lab.headline() != start);
+  CHECK(lab.find("Pause") != nullptr);
+}
+
+TEST_CASE("start: it offers three things to try, and the other controls come with the first action") {
+  for (const int width : {1440, 1280, 390}) {
+    Lab lab(width, width == 1280 ? 720 : 844, true);
+    lab.check_layout();
+    CHECK(lab.find("Crash the leader") != nullptr);
+    for (const char* label :
+         {"Replace a server", "Quorum loss", "View: Ballots", "View", "More faults", "Experiment"})
+      CHECK(lab.find(label) == nullptr);
+    lab.press("Link A–B");
+    CHECK(lab.find(width == 390 ? "View" : "View: Ballots") != nullptr);
+  }
+}
+
 }  // namespace paxoscope::ui::subjects_test

@@ -60,6 +60,7 @@ void apply_to_view(LabModel& lab, LabLoader& loader, LabTransport& transport, co
             transport.seek_event(step.event);
             lab.subjects.follow_step();
           },
+          [&](const cmd::ShowMoreToTry&) { lab.subjects.show_more_to_try(); },
           [&](const cmd::FollowStory& follow) {
             lab.subjects.set_follows(follow.follows);
             lab.subjects.follow_step();

@@ -63,8 +63,11 @@ void LabTransport::apply(const PlayerCommand& command) {
   const bool was_telling = lab_.subjects.is_telling();
   if (!std::holds_alternative<cmd::Perform>(command) && !std::holds_alternative<cmd::SetSpeed>(command))
     lab_.subjects.stop_telling();
-  if (std::holds_alternative<cmd::Play>(command) && (was_telling || lab_.subjects.start_telling()))
+  if (std::holds_alternative<cmd::Play>(command) && (was_telling || lab_.subjects.start_telling())) {
+    // The user has read this step already, so the next one comes at once.
+    if (!was_telling && !lab_.subjects.view().is_moving()) lab_.presses = 1;
     return lab_.shell.notice.dismiss_notice();
+  }
   if (std::holds_alternative<cmd::Undo>(command) && run != nullptr &&
       lab_.runs.previous().undo_restores(*run))
     return loader_.apply(cmd::RestoreRun{});

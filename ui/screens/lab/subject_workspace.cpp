@@ -295,6 +295,7 @@ Layout SubjectWorkspace::layout(const Rect& view, bool is_lecture) const {
 
 void SubjectWorkspace::draw_tabs(Context& context, const Rect& row, bool offers_lesson) const {
   canvas().AddRectFilled(row.min, row.max, ink.bg0);
+  if (is_calm()) return;
   hairline(canvas(), {row.min.x, row.max.y - px(1)}, {row.max.x, row.max.y - px(1)}, ink.line);
   const float half = px(phone() ? 22 : 14);
   const Rect buttons{{row.min.x, row.middle().y - half},
@@ -317,16 +318,21 @@ void SubjectWorkspace::draw_tab_menu(Context& context, const Rect& view) const {
 }
 
 std::vector<Invitation> SubjectWorkspace::invitations(bool of_comparisons) const {
+  constexpr size_t kFirstOffers = 3;
   std::vector<Invitation> offered;
-  if (!invites()) return offered;
+  if (!invites() || (of_comparisons && is_calm())) return offered;
   if (of_comparisons) {
     for (const ReadyMadeComparison& one : ready_made_comparisons())
       offered.push_back({{one.title, one.invitation}, cmd::LoadScenario{one.id}});
     return offered;
   }
   for (size_t i = 1; i < demonstrations().size(); ++i)
-    if (const Demonstration& one = demonstrations()[i]; has(one.subject))
+    if (const Demonstration& one = demonstrations()[i];
+        has(one.subject) && (!is_calm() || offered.size() < kFirstOffers))
       offered.push_back({{one.title, one.invitation}, cmd::Demonstrate{i}});
+  if (is_calm())
+    offered.push_back(
+        {{"More to try", "Other faults, comparisons of protocols, and all controls."}, cmd::ShowMoreToTry{}});
   return offered;
 }
 
@@ -363,6 +369,7 @@ void SubjectWorkspace::draw(Context& context, const Layout& layout, const Observ
                      : NextButton{"Next demonstration", "Next demo", demonstrations()[due].title};
   next.is_automatic = pace_.is_on();
   next.shows_experiment = experiment_.is_open();
+  next.is_calm = is_calm();
   const bool toggles_sheet =
       draw_subject_controls(context, layout.controls, menu, sheet_ == PhoneSheet::actions, next);
   if (toggles_sheet) sheet_ = sheet_ == PhoneSheet::none ? PhoneSheet::actions : PhoneSheet::none;
@@ -407,6 +414,7 @@ void SubjectWorkspace::draw_run(Context& context, const Layout& layout, const Ob
 
 void SubjectWorkspace::draw_strip(Context& context, const Layout& layout) {
   const Rect& row = layout.scrubber;
+  if (is_calm()) return;
   if (invites() && has_room_for_comparisons(layout))
     return draw_comparison_offers(context, row, invitations(true));
   if (!vote_.is_shown() && !compares()) return draw_story_strip(context, row, strip_);

@@ -87,6 +87,8 @@ class SubjectWorkspace {
   void go_back(const StoryPlayer::Seek& seek);
   /// Returns whether the run is the untouched start, which offers the demonstrations.
   [[nodiscard]] bool invites() const;
+  /// Lets the start show all of its offers and controls from now on.
+  void show_more_to_try() { shows_more_ = true; }
   /// Returns the position of the demonstration that Next opens now, or 0 if it opens none.
   [[nodiscard]] size_t due_demonstration(const Selection& selection) const;
   /// Returns whether the run is a demonstration in which the user has not acted, at the moment that it opens.
@@ -109,6 +111,8 @@ class SubjectWorkspace {
   void describe(const SideNames& names, bool is_playing);
   void list_steps();
   [[nodiscard]] ClassVote::Place vote_place() const;
+  /// Returns whether the start shows only a few things to try.
+  [[nodiscard]] bool is_calm() const { return invites() && !shows_more_ && !experiment_.is_open(); }
   /// Returns the demonstrations, or else the ready-made comparisons, if the run is the untouched start.
   [[nodiscard]] std::vector<Invitation> invitations(bool of_comparisons) const;
   void draw_run(Context& context, const Layout& layout, const Observation& cluster);
@@ -135,6 +139,7 @@ class SubjectWorkspace {
   uint64_t vote_revision_ = 0;  ///< The run's revision and number of actions when the vote began.
   size_t vote_actions_ = 0;
   bool is_at_opening_ = false;
+  bool shows_more_ = false;
   std::optional<ImVec2> resting_pointer_;  ///< Where the pointer has been since the last step.
   PhoneSheet sheet_ = PhoneSheet::none;
 };
