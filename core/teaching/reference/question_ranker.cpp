@@ -33,6 +33,13 @@ constexpr int kOtherProtocolPercent = 70, kOffKeyPercent = 80;
 /// A long question has incidental words, so only a third of its weight above this counts towards that
 /// minimum.
 constexpr int kShortQuestionWeight = 50;
+/// The bonus, in percent, for a heading that asks for a reason or for instructions, if the question does too.
+constexpr int kSameIntentBonus = 20;
+/// In a comparison, the percentage of its score that a document keeps for each protocol that only its text
+/// names, and for each that it never names.
+constexpr int kProtocolInTextPercent = 85, kProtocolMissingPercent = 55;
+/// The term for "differ", "versus" and "compare".
+constexpr char kComparisonStem[] = "differ";
 constexpr int kLessonsPerPercent = 5, kMaxLateness = 9;
 
 bool has_term(const std::vector<size_t>& terms, size_t term) {
@@ -80,12 +87,19 @@ QuestionRanker::QuestionRanker(const std::vector<SearchDocument>& documents) {
     // Of two lessons that fit equally well, the earlier one assumes less.
     if (document.group == ResultGroup::lessons)
       indexed.usefulness -= std::min(lessons++ / kLessonsPerPercent, kMaxLateness);
-    for (const size_t term : add_terms(document.protocol, true, all)) statistics_[term].names_protocol = true;
+    const TermSet protocol = add_terms(document.protocol, true, all);
+    for (const size_t term : protocol) {
+      statistics_[term].names_protocol = true;
+      statistics_[term].protocol = protocol.front();
+    }
     indexed.has_protocol = !document.protocol.empty();
     indexed.subject = add_terms(concat(document.title, ". ", document.protocol), true, all);
     indexed.headings.push_back(add_terms(document.title, true, all));
-    for (const std::string& heading : document.headings)
+    indexed.intents.push_back(intent_of(document.title));
+    for (const std::string& heading : document.headings) {
       indexed.headings.push_back(add_terms(heading, true, all));
+      indexed.intents.push_back(intent_of(heading));
+    }
     indexed.answers = document.answers;
     indexed.answers.insert(indexed.answers.begin(), 0);  // For the title.
     indexed.answers.resize(indexed.headings.size());
@@ -115,7 +129,7 @@ QuestionRanker::TermSet QuestionRanker::add_terms(std::string_view text, bool is
   TermSet terms;
   for (const SearchTerm& term : search_terms(text)) {
     // "How do X and Y differ?" is not answered by a sentence that happens to say "different".
-    if (!is_heading && term.stem == "differ") continue;
+    if (!is_heading && term.stem == kComparisonStem) continue;
     const size_t id = term_ids_.try_emplace(term.stem, statistics_.size()).first->second;
     if (id == statistics_.size()) statistics_.push_back({.generic = term.generic});
     statistics_[id].in_heading |= is_heading;
@@ -177,8 +191,8 @@ int QuestionRanker::closeness(const TermSet& text, const TermSet& question) cons
 
 /// The document is judged by its best heading and its best passage. Terms that it has only elsewhere earn
 /// less.
-int QuestionRanker::score(const IndexedDocument& document, const TermSet& question, int total_weight,
-                          int min_credit) const {
+int QuestionRanker::score(const IndexedDocument& document, const TermSet& question, QuestionIntent intent,
+                          int total_weight, int min_credit) const {
   std::vector<int> credit_elsewhere;
   int for_mentions = 0, key_weight = 0;
   bool on_topic = false, names_protocol = false, names_own_protocol = false, has_key = true,
@@ -219,10 +233,15 @@ int QuestionRanker::score(const IndexedDocument& document, const TermSet& questi
     return earned * (100 + closeness(terms, question)) / 100;
   };
   int by_heading = 0, by_passage = 0;
-  for (const TermSet& heading : document.headings) {
+  const bool intent_counts = intent == QuestionIntent::reason || intent == QuestionIntent::instructions;
+  for (size_t i = 0; i < document.headings.size(); ++i) {
+    const TermSet& heading = document.headings[i];
+    const int shared = shared_weight(heading, question), whole = shared_weight(heading, heading);
     // Generic words alone, as in "where do I start", must match a whole heading.
-    if (on_topic || (!heading.empty() && shared_weight(heading, question) == shared_weight(heading, heading)))
-      by_heading = std::max(by_heading, points_for(heading, kCreditInHeading));
+    if (heading.empty() || (!on_topic && shared < whole)) continue;
+    // The terms omit "why" and "how do I", which tell apart two questions on the same subject.
+    const int bonus = intent_counts && document.intents[i] == intent ? kSameIntentBonus * shared / whole : 0;
+    by_heading = std::max(by_heading, points_for(heading, kCreditInHeading) * (100 + bonus) / 100);
   }
   for (const IndexedPassage& passage : document.passages)
     if (on_topic) by_passage = std::max(by_passage, points_for(passage.terms, passage.quality));
@@ -234,6 +253,19 @@ int QuestionRanker::score(const IndexedDocument& document, const TermSet& questi
     points = points * kOtherProtocolPercent / 100;
   if (!has_key) points = points * kOffKeyPercent / 100;
   return points * document.usefulness / total_weight;
+}
+
+int QuestionRanker::comparison_percent(const IndexedDocument& document, const TermSet& protocols) {
+  int percent = 100;
+  for (const size_t protocol : protocols) {
+    int kept = kProtocolMissingPercent;
+    for (const IndexedPassage& passage : document.passages)
+      if (has_term(passage.terms, protocol)) kept = kProtocolInTextPercent;
+    for (const TermSet& heading : document.headings)
+      if (has_term(heading, protocol)) kept = 100;
+    if (!has_term(document.subject, protocol)) percent = percent * kept / 100;
+  }
+  return percent;
 }
 
 /// "What is a term in Raft?" asks for the entry "Term", so the name of a protocol may be left over.
@@ -314,16 +346,31 @@ std::vector<QuestionRanker::Match> QuestionRanker::rank(const std::vector<Search
   }
   std::vector<Match> matches(documents_.size());
   if (known.empty() || unknown > familiar) return matches;
+  TermSet protocols;
+  for (const size_t term : known)
+    if (statistics_[term].names_protocol && !has_term(protocols, statistics_[term].protocol))
+      protocols.push_back(statistics_[term].protocol);
+  const bool compares = protocols.size() > 1;
+  // A question about nothing but several protocols asks how they differ.
+  const auto is_topic = [&](size_t term) {
+    return !statistics_[term].generic && !statistics_[term].names_protocol;
+  };
+  if (const auto differ = term_ids_.find(kComparisonStem);
+      compares && differ != term_ids_.end() && std::none_of(known.begin(), known.end(), is_topic)) {
+    known.push_back(differ->second);
+    total_weight += statistics_[differ->second].weight;
+  }
   bool found = false;
   for (const int min_credit : {kMinCredit, kMinCreditOfLastResort}) {
     for (size_t i = 0; i < documents_.size(); ++i) {
       const IndexedDocument& document = documents_[i];
-      const bool is_subject = defines(document, known);
+      const bool is_subject = !compares && defines(document, known);
       // With an unknown word, only the entry for all the others is safe to offer: "quorum formula".
       if (unknown > 0 && (unknown == familiar || min_credit < kMinCredit) && !is_subject) continue;
-      int points = score(document, known, total_weight, min_credit);
+      int points = score(document, known, intent, total_weight, min_credit);
+      if (compares) points = points * comparison_percent(document, protocols) / 100;
       if (points == 0) continue;
-      if (is_subject && intent != QuestionIntent::instructions) {
+      if (is_subject && (intent == QuestionIntent::definition || intent == QuestionIntent::explanation)) {
         // A message or a variable may share its name with a term, whose entry explains more.
         const int bonus = points / (intent == QuestionIntent::definition ? 2 : 6);
         points += document.group == ResultGroup::glossary ? bonus : bonus / 2;
@@ -334,7 +381,8 @@ std::vector<QuestionRanker::Match> QuestionRanker::rank(const std::vector<Search
       matches[i].score = points;
       found = true;
     }
-    if (found) break;
+    // A document on one protocol may have more of a comparison's words than the one that answers it.
+    if (found && !compares) break;
   }
   return matches;
 }

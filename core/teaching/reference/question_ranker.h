@@ -26,7 +26,8 @@ class QuestionRanker {
   /// unfinished last word is completed.
   [[nodiscard]] std::vector<SearchTerm> interpret(std::string_view question) const;
   /// Returns one match for each document, in the constructor's order. A question for a definition favours the
-  /// entry for its subject, and one for instructions favours the app's features.
+  /// entry for its subject, and one for instructions favours the app's features. One that names several
+  /// protocols favours the documents that discuss all of them.
   [[nodiscard]] std::vector<Match> rank(const std::vector<SearchTerm>& question, QuestionIntent intent) const;
 
  private:
@@ -39,6 +40,7 @@ class QuestionRanker {
     bool in_heading = false;
     bool in_headword = false;  ///< It is part of a glossary entry's name.
     bool names_protocol = false;
+    size_t protocol = 0;  ///< If it names a protocol: the first term of that name, which may have several.
     int weight = 0;
   };
   struct IndexedPassage {
@@ -51,9 +53,10 @@ class QuestionRanker {
     ResultGroup group = ResultGroup::glossary;
     int usefulness = 0;  ///< The percentage by which its score is scaled.
     bool has_protocol = false;
-    TermSet subject;                ///< The title and the protocol, which every heading implies.
-    std::vector<TermSet> headings;  ///< The names, and the questions that the document answers.
-    std::vector<size_t> answers;    ///< By heading: the passage that answers it, or 0.
+    TermSet subject;                      ///< The title and the protocol, which every heading implies.
+    std::vector<TermSet> headings;        ///< The names, and the questions that the document answers.
+    std::vector<QuestionIntent> intents;  ///< By heading: what it asks for.
+    std::vector<size_t> answers;          ///< By heading: the passage that answers it, or 0.
     std::vector<IndexedPassage> passages;
   };
 
@@ -66,8 +69,10 @@ class QuestionRanker {
   [[nodiscard]] int closeness(const TermSet& text, const TermSet& question) const;
   /// `total_weight` includes the question's words that no document has. A document that earns less than
   /// `min_credit` percent of it scores 0.
-  [[nodiscard]] int score(const IndexedDocument& document, const TermSet& question, int total_weight,
-                          int min_credit) const;
+  [[nodiscard]] int score(const IndexedDocument& document, const TermSet& question, QuestionIntent intent,
+                          int total_weight, int min_credit) const;
+  /// Returns the percentage of its score that a document keeps in a comparison of `protocols`.
+  [[nodiscard]] static int comparison_percent(const IndexedDocument& document, const TermSet& protocols);
   [[nodiscard]] bool defines(const IndexedDocument& document, const TermSet& question) const;
   [[nodiscard]] Match answering_passage(const IndexedDocument& document, const TermSet& question) const;
 

@@ -179,7 +179,9 @@ constexpr AppFeature kAppFeatures[] = {
      "consistent?"},
     {"Raft, Multi-Paxos, VR and OmniPaxos compared", TargetScreen::comparison,
      "A page of the book compares the protocols, with a run for each difference.",
-     "How do Raft and Paxos differ? How do Raft and OmniPaxos differ? How do Raft and VR differ?"},
+     "How do Raft and Paxos differ? How do Raft and OmniPaxos differ? How do Raft and VR differ? "
+     "How do their leader elections differ? How does their log repair differ? How does their reconfiguration "
+     "differ?"},
     {"Lab controls", TargetScreen::lab,
      "Press ? for the keyboard shortcuts. Press T to switch between dark mode, light mode and the projector "
      "theme. Press "

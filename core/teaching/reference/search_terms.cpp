@@ -249,6 +249,8 @@ QuestionIntent intent_of(std::string_view question) {
       return !text.find(NormalizedText(phrase), false).empty();
     });
   };
+  if (has_any("why, how come, when can, when may, when must, when does, when is"))
+    return QuestionIntent::reason;
   if (has_any("what is, what are, what's a, what's an, what exactly, mean, meaning, define, definition"))
     return QuestionIntent::definition;
   return has_any("do I, can I, how to, where is, lab, simulate, simulator") ? QuestionIntent::instructions

@@ -30,6 +30,7 @@ enum class QuestionIntent : uint8_t {
   explanation,
   definition,    ///< "What is …", "What does … mean"
   instructions,  ///< "How do I …"
+  reason,        ///< "Why …", "When may …": a cause or a condition
 };
 
 QuestionIntent intent_of(std::string_view question);

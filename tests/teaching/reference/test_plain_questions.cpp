@@ -92,6 +92,33 @@ TEST_CASE("plain questions: the first result answers them, even before the page 
   }
 }
 
+TEST_CASE("plain questions: a comparison is answered by a document on all of its protocols") {
+  const std::string comparison = "Raft, Multi-Paxos, VR and OmniPaxos compared";
+  const std::pair<std::string, std::string> cases[] = {
+      {"why does OmniPaxos survive where Raft does not", "omni-links-fail"},
+      {"why does omnipaxos keep working when raft gets stuck", "omni-links-fail"},
+      {"what can pbft handle that raft cannot", "byzantine-raft"},
+      {"how is leader election different in raft and omnipaxos", comparison},
+      {"raft or paxos", comparison},
+      // These name two protocols without comparing them.
+      {"how do raft and paxos get around flp", "safety-liveness-flp"},
+      {"what should I study for my raft and paxos exam", "Revision routes"}};
+  for (const auto& entry : cases) CHECK_MESSAGE(answer_to(entry.first) == entry.second, entry.first);
+}
+
+TEST_CASE("plain questions: asking why or how to finds the lesson that answers that kind of question") {
+  const std::pair<std::string, std::string> cases[] = {
+      {"how to add a server", "members-three-to-five"},
+      {"how to remove a node", "members-three-to-five"},
+      {"does adding servers help", "majorities-and-quorums"},
+      {"why are election timeouts random", "raft-two-candidates"},
+      {"how to pick the election timeout", "raft-timing"},
+      {"why do we need prevote", "raft-return"},
+      {"what is prevote", "PreVote"},
+      {"when can a future be cancelled", "omni-futures"}};
+  for (const auto& entry : cases) CHECK_MESSAGE(answer_to(entry.first) == entry.second, entry.first);
+}
+
 TEST_CASE("plain questions: the snippet is the passage that answers, with the question's words marked") {
   const SearchResult result = index_with_texts().search("why an odd number of nodes").at(0).results.at(0);
   std::string marked;
