@@ -78,6 +78,11 @@ TEST_CASE("emphasis: a step prints the state around the protocol") {
   CHECK(AtStep("omni-cleanup", 4).says("B: Low-water mark = 3."));
 }
 
+TEST_CASE("emphasis: only a lesson that points to the low-water mark draws it") {
+  CHECK_FALSE(AtStep("omni-futures", 7).says("low-water mark"));
+  CHECK(AtStep("omni-cleanup", 5).says("B's low-water mark 3"));
+}
+
 TEST_CASE("emphasis: a printed value is never read as markup") {
   Shown shown(App::Fixed(), 1440, 900);
   shown.app.open(required(Run::create(required(load_scenario(R"(title = "t"

@@ -6,6 +6,7 @@
 #include "analysis/subjects/shadow_picture.h"
 #include "analysis/subjects/step_picture.h"
 #include "engine/run/run.h"
+#include "lesson/highlighted_entry.h"
 #include "protocols.h"
 #include "ui/kit/widgets.h"
 #include "ui/views/logs/certificates/certificate_layout.h"
@@ -40,6 +41,16 @@ bool needs_simulator(StepView view) {
   return view == StepView::configurations || view == StepView::leader_change;
 }
 
+/// Returns whether a lesson uses `emphasize`, but never on a low-water mark. Its pictures then leave the mark
+/// out, because its students may not have met it yet.
+bool omits_low_water_mark(const Scenario& lesson) {
+  for (const ScenarioStep& step : lesson.steps)
+    for (const StepSubject& subject : step.picture.emphasis.subjects)
+      if (std::find(subject.fields.begin(), subject.fields.end(), "own_mark") != subject.fields.end())
+        return false;
+  return states_emphasis(lesson);
+}
+
 SubjectPicture focused_shadow_log(const Observation& seen, const FocusStyle& style) {
   const FutureLife* life = focused_life(seen, style.focus);
   if (life == nullptr) life = latest_future(seen);
@@ -48,13 +59,15 @@ SubjectPicture focused_shadow_log(const Observation& seen, const FocusStyle& sty
     empty.conclusion = {{"There is no future yet."}};
     return empty;
   }
-  return shadow_picture(
+  SubjectPicture picture = shadow_picture(
       seen,
       {.life = life,
        .explains = style.verdict,
        .is_about_mark = style.shows_marks,
        .sent_mark = style.shows_own_mark ? server_of(seen, life->server)->shadow_log.own_mark : 0,
        .other_logs = style.merges_logs ? ShadowRequest::OtherLogs::merged : ShadowRequest::OtherLogs::each});
+  if (style.run != nullptr && omits_low_water_mark(style.run->scenario())) picture.shadow.mark = 0;
+  return picture;
 }
 
 }  // namespace
