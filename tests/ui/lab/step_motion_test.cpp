@@ -87,6 +87,22 @@ TEST_CASE("motion: Play tells the steps of Next at reading pace, and stops at re
   }
   CHECK(told == expected);
   CHECK(lab.find("Play") != nullptr);
+
+  const uint64_t last_event = lab.app.run()->event();
+  lab.begin("Play");
+  for (int frame = 0; frame < 5; ++frame) lab.app.frame(lab.now += 0.02);
+  CHECK(lab.app.run()->event() < last_event);
+  CHECK(lab.find("Pause") != nullptr);
+}
+
+TEST_CASE("start: a click on a server offers its faults, and then its restart") {
+  Lab lab(1280, 720, true);
+  for (const char* label : {"Server A", "Isolate"}) lab.press(label);
+  CHECK_FALSE(lab.app.run()->world().link(1, 2).up);
+  for (const char* label : {"Crash", "Server A"}) lab.press(label);
+  CHECK(lab.app.run()->world().host(1)->status == ServerStatus::down);
+  for (const char* label : {"Server A", "Restart"}) lab.press(label);
+  CHECK(lab.app.run()->world().host(1)->status == ServerStatus::up);
 }
 
 TEST_CASE("motion: Play at the lab's start shows a first step at once") {

@@ -119,7 +119,7 @@ TEST_CASE("server names: they fit on a phone") {
 
 TEST_CASE("server names: menus and the traitor's tray use them") {
   NamedLab lab("pbft", 1440, 900);
-  for (const char* entry : {"Crash a server…", "Disk faults…", "Play as S11"}) {
+  for (const char* entry : {"Isolate a server…", "Disk faults…", "Play as S11"}) {
     lab.press("More faults");
     lab.check("More faults", true);
     lab.press(entry);

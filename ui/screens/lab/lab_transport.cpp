@@ -68,6 +68,7 @@ void LabTransport::apply(const PlayerCommand& command) {
     if (!was_telling && !lab_.subjects.view().is_moving()) lab_.presses = 1;
     return lab_.shell.notice.dismiss_notice();
   }
+  if (std::holds_alternative<cmd::Play>(command) && !at_open_end(lab_.player) && retell_story()) return;
   if (std::holds_alternative<cmd::Undo>(command) && run != nullptr &&
       lab_.runs.previous().undo_restores(*run))
     return loader_.apply(cmd::RestoreRun{});
@@ -137,6 +138,18 @@ void LabTransport::step_story(bool backwards) {
       lab_.runs.previous().top()->scenario().title != run->scenario().title)
     return loader_.apply(cmd::RestoreRun{});
   if (!lab_.subjects.invites()) lab_.subjects.go_back(std::bind_front(&LabTransport::seek, this));
+}
+
+bool LabTransport::retell_story() {
+  if (!lab_.view() || lab_.player.simulator() == nullptr) return false;
+  StoryPlayer& player = lab_.subjects.view().player();
+  if (!player.is_complete() || player.passed().size() < 2) return false;
+  const ComparedMoment first = player.stops().front().moment;
+  player.forget_moves();
+  seek(first);
+  lab_.subjects.follow_step();
+  lab_.subjects.resume_telling();
+  return true;
 }
 
 void LabTransport::seek(const ComparedMoment& moment) {

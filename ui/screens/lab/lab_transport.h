@@ -27,6 +27,9 @@ class LabTransport {
   bool follow_presses();
   /// Moves to the next stop, if it can be reached in this frame. Returns whether it has.
   bool reach_next_stop();
+  /// Tells a story that has ended from its first step again, since only heartbeats would follow. Returns
+  /// false if there is none.
+  bool retell_story();
   void seek(const ComparedMoment& moment);
   /// Makes the run last until `time_us`, over several frames if need be. Returns whether it does already.
   bool lasts_until(TimeUs time_us);

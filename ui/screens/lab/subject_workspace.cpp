@@ -183,8 +183,9 @@ bool SubjectWorkspace::start_telling() {
 }
 
 bool SubjectWorkspace::wants_next(double now_s, float speed) {
-  if (!subject_ || view_->is_at_rest()) pace_.stop();
-  return pace_.is_on() && pace_.advance(now_s, speed) && !view_->is_moving();
+  // The view describes a move only in the next frame.
+  if (!subject_ || (view_->is_at_rest() && view_->player().is_at_rest())) pace_.stop();
+  return pace_.is_on() && !view_->is_at_rest() && pace_.advance(now_s, speed) && !view_->is_moving();
 }
 
 ClassVote::Place SubjectWorkspace::vote_place() const {

@@ -71,6 +71,7 @@ struct ClusterStyle {
   bool shows_overwritten = true;
 
   bool follows_links = false;      ///< Servers leave the ring for the shape of their network.
+  bool click_opens_menu = false;   ///< A click on a server opens its menu.
   bool glides = false;             ///< Servers move smoothly to their new places when the area changes.
   int instance = 0;                ///< Tells apart several cluster views that share one `Memory`.
   bool quorum_marks = false;       ///< Shows who is quorum-connected even while no link is cut.

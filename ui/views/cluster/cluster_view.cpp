@@ -196,7 +196,7 @@ class ClusterPainter {
     canvas().PushClipRect(visible.min, visible.max, true);
     paint();
     canvas().PopClipRect();
-    const bool on_server = react_to_nodes(context_, layout_);
+    const bool on_server = react_to_nodes(context_, layout_, style_.click_opens_menu);
     const bool on_message = react_to_messages(context_, memory_.capsules, on_server);
     const bool outside = !visible.contains(ImGui::GetIO().MousePos);
     react_to_links(context_, layout_, memory_.drawn_pairs, memory_.capsules,

@@ -286,7 +286,7 @@ std::string server_state(const ServerView& server, const Observation& seen, cons
   return state;
 }
 
-bool react_to_nodes(Context& context, const StageLayout& layout) {
+bool react_to_nodes(Context& context, const StageLayout& layout, bool opens_menu) {
   bool taken = false;
   const ImVec2 pointer = ImGui::GetIO().MousePos;
   for (const ServerView& server : context.frame.observation.servers) {
@@ -314,6 +314,7 @@ bool react_to_nodes(Context& context, const StageLayout& layout) {
     if (!selected || pick_server(context, server.id)) continue;
     ask(context, cmd::SelectServer{server.id});
     context.selection.chosen = {};
+    if (opens_menu && !context.frame.read_only) open_menu(context, {Item::Kind::server, server.id, 0, 0}, area.max);
   }
   return taken;
 }

@@ -23,7 +23,8 @@ void draw_node(const Context& context, const StageLayout& layout, const NodePlac
 /// "Leader", "Leader, paused", "down"…
 std::string role_words(const ServerView& server);
 /// Registers the servers and reacts; returns whether the pointer is on one.
-bool react_to_nodes(Context& context, const StageLayout& layout);
+/// With `opens_menu`, a click also offers what can be done to the server.
+bool react_to_nodes(Context& context, const StageLayout& layout, bool opens_menu);
 
 /// "stores"
 const char* round_word(RoundPhase phase);

@@ -170,6 +170,7 @@ ClusterResult draw_stage(Context& context, const Rect& area, const StageStyle& s
     cluster.labels_heartbeats = style.tells_heartbeat;
     cluster.lost = style.lost;
     cluster.outlines_configurations = false;
+    cluster.click_opens_menu = true;  // No panel shows a selected server here.
     const Observation& seen = context.frame.observation;
     if (seen.servers.size() > 5) cluster.links = ClusterStyle::Links::faint;
     // The picture beside the cluster has the ballots, so a label needs only the role. Larger clusters and

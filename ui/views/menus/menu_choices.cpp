@@ -186,7 +186,6 @@ Choices fault_choices(const Observation& observation) {
     choices.push_back(row(concat("Crash ", observation.words.leader, " ", name), make(ActionKind::crash, server.id), icon::bolt, true));
     choices.push_back(row(concat("Isolate ", observation.words.leader, " ", name), make(ActionKind::isolate, server.id), icon::times, true));
   }
-  choices.push_back(page_row("Crash a server\xe2\x80\xa6", Page::crash));
   choices.push_back(page_row("Isolate a server\xe2\x80\xa6", Page::isolate));
   for (const ServerView& server : observation.servers)
     if (server.status == ServerStatus::down)
@@ -382,7 +381,6 @@ Choices cluster_choices(const Observation& observation, const Item& item, Page p
     case Page::members: return titled("Next configuration", member_choices(observation, draft));
     case Page::clients: return titled("Clients", client_choices(observation));
     case Page::snapshot: return titled("Snapshot or trim", snapshot_choices(observation));
-    case Page::crash: return titled("Crash", each_server(observation, ActionKind::crash));
     case Page::isolate: return titled("Isolate", each_server(observation, ActionKind::isolate));
     case Page::pause: return titled("Pause or resume", pause_choices(observation));
     case Page::play_as: return titled("Play as a traitor", traitor_choices(observation, true));

@@ -9,7 +9,7 @@
 
 namespace paxoscope::ui {
 
-enum class Page : uint8_t { main, delay, propose, isolate, crash, members, snapshot, disk, network, sides, clients, client_kind, proposers, pause, clock, one_way, play_as, byzantine, flap,
+enum class Page : uint8_t { main, delay, propose, isolate, members, snapshot, disk, network, sides, clients, client_kind, proposers, pause, clock, one_way, play_as, byzantine, flap,
                             shapes, bridge, star, chain, send_only };
 
 /// The menu of the shapes that Partition offers.

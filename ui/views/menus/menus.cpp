@@ -78,7 +78,6 @@ bool suits_task(const Frame& frame, const Choice& choice) {
     case Page::main: return choice.eyes != 0 || (!choice.entry.heading && offers_action(frame, choice.action.kind));
     case Page::propose:
     case Page::proposers: return offers_action(frame, ActionKind::propose);
-    case Page::crash: return offers_action(frame, ActionKind::crash);
     case Page::isolate: return offers_action(frame, ActionKind::isolate);
     case Page::sides: return offers_action(frame, ActionKind::partition);
     case Page::one_way: return offers_action(frame, ActionKind::cut);

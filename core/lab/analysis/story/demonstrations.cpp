@@ -32,7 +32,7 @@ ServerSet server_range(ServerId first, ServerId last) {
 }
 
 DemonstrationScript settled_start(uint32_t /*servers*/) {
-  return {"", "Choose something to try, or use the buttons below. Click a link to cut it."};
+  return {"", "Choose something to try. Or click a server to crash it, or a link to cut it."};
 }
 
 DemonstrationScript replicate_write(uint32_t servers) {
