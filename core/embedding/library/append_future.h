@@ -1,11 +1,22 @@
 // The future of an entry that was appended through a Driver. Unlike Async::Future, any thread can use it.
 #pragma once
 
+#include <algorithm>
+#include <atomic>
 #include <chrono>
+#include <functional>
+#include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
+#include <utility>
+#include <version>
+#ifdef __cpp_lib_jthread
+#include <stop_token>
+#endif
 
+#include "library/job_queue.h"
 #include "node/awaitable.h"
 #include "omnipaxos/async.h"
 
@@ -14,12 +25,15 @@ namespace paxoscope::omnipaxos {
 /// The outcome of an append.
 struct AppendResult {
   /// `resolved`: the entry is decided. `cancelled`: it never will be, so a retry is safe. `refused`: it was
-  /// not appended, and a retry would be refused too. `unknown`: the driver stopped first, and the entry may
-  /// still be decided. `pending`: the future has not completed.
+  /// not appended, and a retry would be refused too. `unknown`: the driver stopped or the wait was given up
+  /// first, and the entry may still be decided. `pending`: the future has not completed.
   FutureState state = FutureState::pending;
   LogIndex index = 0;                        ///< The entry's index, if it is resolved.
   CancelReason reason = CancelReason::none;  ///< Why the protocol cancelled the entry.
-  std::string refusal = {};                  ///< Why the entry was not proposed.
+  std::string refusal = {};                  ///< Why the entry was not proposed, or the wait was given up.
+  /// With a MachineDriver: what `apply` or the query has returned. A resolved append lacks it if this server
+  /// has skipped the entry by a snapshot, or has failed to apply it.
+  std::optional<std::string> reply = {};
 };
 
 /// A handle to an outcome. Copies refer to the same outcome, and may outlive the driver. The driver's thread
@@ -41,16 +55,83 @@ class AppendFuture : public Awaitable<AppendResult> {
     return shared().result.value_or(AppendResult{});
   }
 
+  /// Returns a future with the same outcome, or with `unknown` if `deadline` comes first. The request goes
+  /// on, so this future still gives its real outcome.
+  [[nodiscard]] AppendFuture until(JobQueue::Clock::time_point deadline) const {
+    return limited(deadline, [](const std::function<void()>&) { return nullptr; });
+  }
+  /// The same for a deadline after `timeout`.
+  [[nodiscard]] AppendFuture within(std::chrono::milliseconds timeout) const { return until(after(timeout)); }
+
+#ifdef __cpp_lib_jthread
+  /// These also give up when a stop is requested through `stop`.
+  [[nodiscard]] AppendFuture until(JobQueue::Clock::time_point deadline, const std::stop_token& stop) const {
+    return limited(deadline, [&](std::function<void()> give_up) {
+      return std::make_shared<std::stop_callback<std::function<void()>>>(stop, std::move(give_up));
+    });
+  }
+  [[nodiscard]] AppendFuture until(const std::stop_token& stop) const {
+    return until(JobQueue::Clock::time_point::max(), stop);
+  }
+  [[nodiscard]] AppendFuture within(std::chrono::milliseconds timeout, const std::stop_token& stop) const {
+    return until(after(timeout), stop);
+  }
+#endif
+
  private:
   template <class, class, class>
   friend class Driver;
 
-  explicit AppendFuture(std::thread::id driver) : driver_(driver) {}
+  /// What can end a limited wait. It lasts until the request has completed.
+  struct Limits {
+    std::shared_ptr<JobQueue> queue;
+    JobQueue::Timer timer;
+    std::shared_ptr<void> stop_callback;
+    std::function<void(const AppendResult&)> complete;
+    std::atomic<bool> has_ended = false;
+
+    ~Limits() { queue->cancel(timer); }
+    void end(const AppendResult& result) {
+      if (!has_ended.exchange(true)) complete(result);
+    }
+  };
+
+  AppendFuture(std::thread::id driver, std::shared_ptr<JobQueue> queue)
+      : driver_(driver), queue_(std::move(queue)) {}
+
+  static JobQueue::Clock::time_point after(std::chrono::milliseconds timeout) {
+    constexpr std::chrono::milliseconds kCentury = std::chrono::years(100);  // More would overflow the clock.
+    return JobQueue::Clock::now() + std::clamp(timeout, std::chrono::milliseconds(0), kCentury);
+  }
+
+  /// `on_stop(give_up)` returns an object that calls `give_up` on a stop, for as long as it exists.
+  template <class OnStop>
+  [[nodiscard]] AppendFuture limited(JobQueue::Clock::time_point deadline, const OnStop& on_stop) const {
+    if (const std::scoped_lock lock(shared().mutex); shared().result) return *this;
+    AppendFuture future(driver_, queue_);
+    const auto limits = std::make_shared<Limits>();
+    limits->queue = queue_;
+    limits->complete = [future](const AppendResult& result) { future.complete(result); };
+    // Giving up is a job, so that a coroutine resumes on the driver's thread however its wait ends.
+    const auto give_up = [waiting = std::weak_ptr(limits)](const char* why) {
+      return [waiting, why] {
+        if (const auto own = waiting.lock()) own->end({.state = FutureState::unknown, .refusal = why});
+      };
+    };
+    limits->timer = queue_->push_at(deadline, give_up("the deadline has passed"));
+    limits->stop_callback =
+        on_stop([queue = queue_, job = give_up("a stop was requested")] { queue->push(job); });
+    then([limits](const AppendResult& result) { limits->end(result); });
+    return future;
+  }
 
   /// Requires the lock.
-  bool may_return() const { return shared().result || std::this_thread::get_id() == driver_; }
+  bool may_return() const {
+    return shared().result || std::this_thread::get_id() == driver_;
+  }
 
   std::thread::id driver_;
+  std::shared_ptr<JobQueue> queue_;
 };
 
 }  // namespace paxoscope::omnipaxos

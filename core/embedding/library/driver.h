@@ -20,6 +20,8 @@
 #include "library/encoding.h"
 #include "library/job_queue.h"
 #include "library/paxos.h"
+#include "library/subscriptions.h"
+#include "node/awaited_temporary.h"
 #include "omnipaxos/async.h"
 #include "omnipaxos/log/storage_changes.h"
 
@@ -91,11 +93,9 @@ class Driver {
   }
 
   /// Proposes an entry. Entries that one thread appends are proposed in that order.
-  AppendFuture append(T entry) {
-    return enqueue([this, entry = std::move(entry)](const AppendFuture& future) {
-      const Proposed proposed = async_.append(entry);
-      track(future, proposed, !proposed && is_busy());
-    });
+  AppendFuture append(const T& entry) { return append(T(entry)); }
+  FutureFor<AppendFuture, T> append(T&& entry) {
+    return enqueue([this, entry = std::move(entry)](const AppendFuture& future) { propose(future, entry); });
   }
 
   /// Proposes that `new_cluster` takes over, once a quorum of it has answered; later appends do not wait for
@@ -118,13 +118,42 @@ class Driver {
     });
   }
 
+  FutureFor<AppendFuture, ConfigurationOptions> reconfigure_with_options(
+      const std::vector<ServerId>& new_cluster, ServerId first_leader, ConfigurationOptions&& options) {
+    return reconfigure_with_options(new_cluster, first_leader, options);
+  }
+
+  /// Tries to make this server the leader. The future resolves once it leads. It is cancelled if the server
+  /// cannot start a takeover, and unknown if that does not succeed in the time of a reconfiguration's probes.
+  AppendFuture take_over() {
+    return enqueue([this](const AppendFuture& future) {
+      if (stopped_) return track(future, fail("this server has stopped"), false);
+      const Result<void> started = async_.server().take_over();
+      if (!started)
+        return track(future, fail(started.error().text),
+                     elects_ && (is_busy() || async_.server().instance() != nullptr));
+      takeovers_.emplace_back(future, Clock::now() + probe_time_);
+    });
+  }
+
+  /// Calls `callback` on the driver's thread for each decided index after `after`, once and in order, until
+  /// the result is destroyed. Entries that have been compacted arrive as a snapshot, whose state is null
+  /// after a trim.
+  Subscription subscribe(std::function<void(const Decided<T>&)> callback, LogIndex after = 0) {
+    const auto state = std::make_shared<detail::SubscriptionState>();
+    queue_->push([this, state, callback = std::move(callback), after] {
+      subscribers_.add({state, callback, after});
+    });
+    return Subscription(state);
+  }
+
   /// Calls `callback` on the driver's thread with the current leader, if there is one, and after each change.
   /// It replaces an earlier callback. Returns false if the driver has stopped.
   bool on_leader_change(std::function<void(const Leader&)> callback) {
     return queue_->push([this, callback = std::move(callback)] {
       leader_changed_ = callback;
       (void)async_.server().take_leader_change();
-      if (const Leader leader = async_.server().leader(); leader.ballot && callback) callback(leader);
+      if (const Leader leader = async_.server().leader(); leader.ballot && callback) leader_changed_(leader);
     });
   }
 
@@ -162,12 +191,30 @@ class Driver {
   Result<void> stop() {
     queue_->close();
     if (std::this_thread::get_id() != thread_id_) std::call_once(joined_, [this] { thread_.join(); });
-    return write_result_ ? delivery_ : write_result_;
+    return health_ ? delivery_ : health_;
   }
 
  private:
+  template <class>
+  friend class MachineDriver;
+
   using Clock = std::chrono::steady_clock;
   using Proposed = Result<typename Async<Replica>::Future>;
+  /// Adds to a result just before its future completes, when the entry has been delivered.
+  using Finish = std::function<void(AppendResult&)>;
+
+  /// What a MachineDriver does on the driver's thread. An error stops the driver.
+  struct Hooks {
+    std::function<Result<void>(const Decided<T>&)> apply = {};
+    std::function<Result<void>(Replica&)> after_delivery = {};
+  };
+
+  /// A future that waits for deliver().
+  struct Completion {
+    AppendFuture future;
+    AppendResult result;
+    Finish finish = {};
+  };
 
   /// A reconfiguration that has not been proposed yet.
   struct Reconfiguration {
@@ -178,7 +225,7 @@ class Driver {
 
   static Result<std::unique_ptr<Driver>> launch(const Config& config, bool member, StorageType&& given,
                                                 std::chrono::milliseconds election_timeout,
-                                                Callbacks callbacks, Options options) {
+                                                Callbacks callbacks, Options options, Hooks hooks = {}) {
     if (election_timeout < std::chrono::milliseconds(1) || election_timeout > std::chrono::hours(1))
       return fail("the election timeout must be between 1 ms and 1 hour");
     if (!callbacks.send) return fail("the driver needs a send callback");
@@ -217,14 +264,16 @@ class Driver {
       replica->resume_after(replica->decided_index());
     else if (replica->decided_index() != 0)
       first_delivery = Clock::now() + election_timeout;
-    return std::unique_ptr<Driver>(new Driver(std::move(*replica), timing, std::move(callbacks), written,
-                                              first_delivery,
+    return std::unique_ptr<Driver>(new Driver(std::move(*replica), timing, std::move(callbacks),
+                                              std::move(hooks), options.elect, written, first_delivery,
                                               std::max(kMinProbeTime, kProbeTimeouts * election_timeout)));
   }
 
-  Driver(Replica replica, const Timing& timing, Callbacks callbacks, const WritePosition& written,
-         Clock::time_point first_delivery, std::chrono::milliseconds probe_time)
+  Driver(Replica replica, const Timing& timing, Callbacks callbacks, Hooks hooks, bool elects,
+         const WritePosition& written, Clock::time_point first_delivery, std::chrono::milliseconds probe_time)
       : callbacks_(std::move(callbacks)),
+        hooks_(std::move(hooks)),
+        elects_(elects),
         async_(std::move(replica), timing,
                {[this](const Message<T>& message) { callbacks_.send(message.to, to_bytes(message)); }, {}}),
         written_(written),
@@ -238,7 +287,7 @@ class Driver {
   /// Returns a new future, and passes it to `propose` on the driver's thread.
   template <class Propose>
   AppendFuture enqueue(Propose propose) {
-    AppendFuture future(thread_id_);
+    AppendFuture future(thread_id_, queue_);
     const bool queued = queue_->push([this, future, propose = std::move(propose)] {
       first_delivery_ = {};
       propose(future);
@@ -247,20 +296,26 @@ class Driver {
     return future;
   }
 
+  void propose(const AppendFuture& future, const T& entry, Finish finish = {}) {
+    const Proposed proposed = async_.append(entry);
+    track(future, proposed, !proposed && is_busy(), std::move(finish));
+  }
+
   /// Completes `future` with the outcome of `proposed`. Only a refusal that will pass is reported as
   /// `cancelled`, because callers retry that state.
-  void track(const AppendFuture& future, const Proposed& proposed, bool refusal_will_pass) {
+  void track(const AppendFuture& future, const Proposed& proposed, bool refusal_will_pass,
+             Finish finish = {}) {
     if (!proposed) {
       const FutureState state =
           !stopped_ && refusal_will_pass ? FutureState::cancelled : FutureState::refused;
-      completed_.emplace_back(future, AppendResult{.state = state, .refusal = proposed.error().text});
+      completed_.push_back({future, {.state = state, .refusal = proposed.error().text}, std::move(finish)});
       return;
     }
-    proposed->then([this, future](const auto& ended) {
+    proposed->then([this, future, finish = std::move(finish)](const auto& ended) {
       AppendResult result{ended.state(), ended.index(), ended.reason()};
       if (result.reason == CancelReason::trimmed)
         result = {FutureState::refused, 0, result.reason, kTrimmedLogRefusal};
-      completed_.emplace_back(future, std::move(result));
+      completed_.push_back({future, std::move(result), finish});
     });
   }
 
@@ -277,6 +332,20 @@ class Driver {
           validate_stop_sign(stop, replica.config().switches) &&
               (is_busy() || replica.proposer().stop_waiting() || replica.values().stop));
     reconfiguration_.reset();
+  }
+
+  void settle_takeovers() {
+    std::erase_if(takeovers_, [this](const auto& takeover) {
+      const Replica& replica = async_.server();
+      if (replica.is_leader() && replica.leader().ballot.server == replica.config().pid)
+        completed_.push_back({takeover.first, {.state = FutureState::resolved}});
+      else if (stopped_ || Clock::now() >= takeover.second)
+        completed_.push_back(
+            {takeover.first, {.state = FutureState::unknown, .refusal = "this server does not lead yet"}});
+      else
+        return false;
+      return true;
+    });
   }
 
   /// Returns whether the replica has too many pending proposals, or has yet to join a configuration.
@@ -302,6 +371,7 @@ class Driver {
       if (stopped_) async_.stop();
       for (const JobQueue::Job& job : batch.jobs) job();
       try_reconfiguration();
+      settle_takeovers();
       // At most one timer period passes at a time. After a pause, a burst of heartbeat rounds without time
       // for replies would look like a lost quorum.
       const auto elapsed = std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - last);
@@ -313,14 +383,43 @@ class Driver {
 
   /// Delivers decided entries first, so that whoever waits for a future finds its entry applied.
   void deliver() {
+    LogIndex previous = std::max(delivered_, async_.server().returned_);
+    subscribers_.catch_up(async_.server().storage(), previous);
     // A late call of Paxos::resume_after() must not make the application apply an entry twice.
     for (const Decided<T>& entry : take_decided()) {
       const LogIndex index = decided_index_of(entry);
       if (index <= delivered_) continue;
       delivered_ = index;
+      if (hooks_.apply && health_) stop_on_error(hooks_.apply(entry));
       if (callbacks_.decided) callbacks_.decided(entry);
+      subscribers_.deliver(entry, std::exchange(previous, index));
     }
-    for (auto& [future, result] : std::exchange(completed_, {})) future.complete(std::move(result));
+    if (hooks_.after_delivery && health_) stop_on_error(hooks_.after_delivery(async_.server()));
+    complete_futures();
+  }
+
+  /// The replica can withhold an entry that has resolved until a snapshot is durable. Its future then waits
+  /// too.
+  void complete_futures() {
+    const LogIndex delivered = std::max(delivered_, async_.server().returned_);
+    for (Completion& completion : std::exchange(completed_, {})) {
+      AppendResult& result = completion.result;
+      const bool is_early = result.state == FutureState::resolved && result.index > delivered;
+      if (is_early && !stopped_) {
+        completed_.push_back(std::move(completion));
+        continue;
+      }
+      if (is_early && completion.finish) result = {.state = FutureState::unknown};
+      if (completion.finish) completion.finish(result);
+      completion.future.complete(std::move(result));
+    }
+  }
+
+  void stop_on_error(const Result<void>& result) {
+    if (result) return;
+    health_ = result;
+    queue_->close();
+    if (callbacks_.error) callbacks_.error(result.error());
   }
 
   /// Reports a removed server's missing entries before its stop-sign, which would look like a clean end. A
@@ -347,13 +446,8 @@ class Driver {
   }
 
   void finish_write(uint64_t write, const Result<void>& result) {
-    if (write != write_in_flight_ || !write_result_) return;
-    write_result_ = result;
-    if (!result) {
-      queue_->close();
-      if (callbacks_.error) callbacks_.error(result.error());
-      return;
-    }
+    if (write != write_in_flight_ || !health_) return;
+    if (!result) return stop_on_error(result);
     write_in_flight_ = 0;
     if constexpr (requires(State & state) { state.set_durable(write); })
       async_.storage_completed(write);
@@ -362,11 +456,15 @@ class Driver {
   }
 
   Callbacks callbacks_;
-  std::vector<std::pair<AppendFuture, AppendResult>> completed_;  ///< Waiting for deliver().
+  Hooks hooks_;
+  bool elects_;  ///< False with an external election.
+  detail::Subscribers<T> subscribers_;
+  std::vector<Completion> completed_;
+  std::vector<std::pair<AppendFuture, Clock::time_point>> takeovers_;  ///< Each has its deadline.
   Async<Replica> async_;
   uint64_t write_in_flight_ = 0;  ///< The number of the write that the host is persisting, or 0.
   WritePosition written_;
-  Result<void> write_result_;
+  Result<void> health_;               ///< Has the error of a write or a hook, once one has failed.
   Clock::time_point first_delivery_;  ///< Nothing is delivered earlier; see Callbacks::resume_after.
   std::chrono::milliseconds probe_time_;
   std::optional<Reconfiguration> reconfiguration_;  ///< Waiting for its members to answer.

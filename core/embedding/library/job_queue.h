@@ -1,10 +1,12 @@
 // Hands work from any thread to the one thread that owns a replica.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <mutex>
 #include <utility>
 #include <vector>
@@ -15,6 +17,9 @@ namespace paxoscope {
 class JobQueue {
  public:
   using Job = std::function<void()>;
+  using Clock = std::chrono::steady_clock;
+  /// Identifies a job that waits for its time.
+  using Timer = std::pair<Clock::time_point, uint64_t>;
   struct Batch {
     std::vector<Job> jobs;
     bool last = false;  ///< The queue is closed, so no job follows.
@@ -29,6 +34,18 @@ class JobQueue {
     return true;
   }
 
+  /// Queues `job` at `time`, unless the timer is cancelled or the last batch has been taken by then.
+  Timer push_at(Clock::time_point time, Job job) {
+    const std::lock_guard lock(mutex_);
+    const auto added = timers_.emplace(Timer{time, ++timer_count_}, std::move(job)).first;
+    if (added == timers_.begin()) changed_.notify_one();
+    return added->first;
+  }
+  void cancel(const Timer& timer) {
+    const std::lock_guard lock(mutex_);
+    timers_.erase(timer);
+  }
+
   /// Refuses further jobs. Queued jobs can still be taken.
   void close() {
     const std::lock_guard lock(mutex_);
@@ -37,9 +54,15 @@ class JobQueue {
   }
 
   /// Takes all queued jobs, waiting until there is one, the queue is closed or `deadline` passes.
-  Batch take(std::chrono::steady_clock::time_point deadline) {
+  Batch take(Clock::time_point deadline) {
     std::unique_lock lock(mutex_);
-    changed_.wait_until(lock, deadline, [&] { return closed_ || !jobs_.empty(); });
+    while (!closed_ && jobs_.empty()) {
+      const Clock::time_point end =
+          timers_.empty() ? deadline : std::min(deadline, timers_.begin()->first.first);
+      if (changed_.wait_until(lock, end) == std::cv_status::timeout) break;
+    }
+    while (!timers_.empty() && timers_.begin()->first.first <= Clock::now())
+      jobs_.push_back(std::move(timers_.extract(timers_.begin()).mapped()));
     return {std::exchange(jobs_, {}), closed_};
   }
 
@@ -47,6 +70,8 @@ class JobQueue {
   std::mutex mutex_;
   std::condition_variable changed_;
   std::vector<Job> jobs_;
+  std::map<Timer, Job> timers_;
+  uint64_t timer_count_ = 0;
   bool closed_ = false;
 };
 

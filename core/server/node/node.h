@@ -21,6 +21,7 @@
 
 #include "base/result.h"
 #include "node/awaitable.h"
+#include "node/awaited_temporary.h"
 #include "node/address.h"
 #include "node/node_metrics.h"
 #include "node/storage.h"
@@ -360,8 +361,11 @@ class Node {
 
     Request propose_command(const T& command) const { return submit(proposal(*core_, command)); }
     Request propose_command(CommandId id, const T& command) const { return submit(proposal(*core_, id, command)); }
+    FutureFor<Request, T> propose_command(T&& command) const { return propose_command(command); }
+    FutureFor<Request, T> propose_command(CommandId id, T&& command) const { return propose_command(id, command); }
     Request open_session() const { return call(&NodeCore::open_session); }
-    Request query(std::function<std::string()> query) const { return submit(reading(*core_, std::move(query))); }
+    template <class Query>
+    FutureFor<Request, Query> query(Query&& query) const { return submit(reading(*core_, std::forward<Query>(query))); }
     /// Only for a coroutine that is already on the thread of run(): any other one may continue on its own thread, and needs query().
     Request read() const { return call(&NodeCore::read); }
     Request perform_snapshot() const { return call(&NodeCore::save_state); }
