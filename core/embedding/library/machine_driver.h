@@ -1,0 +1,129 @@
+// Runs an application's StateMachine on a Driver: with replies, snapshots and linearizable reads, over the
+// host's own network and disk. The same state machine runs under a Node and in test_state_machine().
+#pragma once
+
+#include <chrono>
+#include <functional>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "library/driver.h"
+#include "library/machine_runner.h"
+
+namespace paxoscope::omnipaxos {
+
+/// Replicates a StateMachine<T> on a Driver. Any thread may call any method. The state machine is used only
+/// on the driver's thread.
+template <class T>
+class MachineDriver {
+ public:
+  using Log = Driver<MachineEntry>;
+
+  struct Settings {
+    /// These three are as in Driver::Callbacks. `error` also gets a failure of `try_apply` or `restore`,
+    /// which stops the driver.
+    std::function<void(ServerId to, std::string message)> send = {};
+    std::function<void(StorageChanges<MachineEntry> changes, Log::WriteDone done)> write_changes = {};
+    std::function<void(const Error&)> error = {};
+    /// A snapshot is taken after this many bytes of entries, and at least as many as the previous one has.
+    uint64_t snapshot_after_bytes = uint64_t{1} << 20U;
+  };
+
+  /// Like Driver::start(). `machine` must be empty, because it gets all that `storage` holds, and must
+  /// outlive the driver.
+  static Result<std::unique_ptr<MachineDriver>> start(const Config& config, Log::StorageType storage,
+                                                      std::chrono::milliseconds election_timeout,
+                                                      StateMachine<T>& machine, Settings settings,
+                                                      Options options = {}) {
+    return launch(config, true, std::move(storage), election_timeout, machine, std::move(settings), options);
+  }
+  /// Starts a server that waits to be added by a reconfiguration.
+  static Result<std::unique_ptr<MachineDriver>> start_spare(const Config& config, Log::StorageType storage,
+                                                            std::chrono::milliseconds election_timeout,
+                                                            StateMachine<T>& machine, Settings settings,
+                                                            Options options = {}) {
+    return launch(config, false, std::move(storage), election_timeout, machine, std::move(settings), options);
+  }
+
+  MachineDriver(const MachineDriver&) = delete;
+  MachineDriver& operator=(const MachineDriver&) = delete;
+  /// A coroutine that the stop resumes may still make requests, so the members outlast it.
+  ~MachineDriver() {
+    if (log_) (void)log_->stop();
+  }
+
+  /// Replicates a command. A resolved future has the state machine's `reply`. A command that is not well
+  /// formed is refused.
+  AppendFuture append(const T& command) { return append(T(command)); }
+  FutureFor<AppendFuture, T> append(T&& command) {
+    return log_->enqueue([this, command = std::move(command)](const AppendFuture& future) {
+      if (!runner_.is_well_formed(command))
+        return log_->track(future, fail("the state machine does not accept this command"), false);
+      runner_.expect_reply();
+      log_->propose(future, {own_id_, to_bytes(command)}, [this](AppendResult& result) {
+        result.reply = runner_.take_reply(result.state == FutureState::resolved ? result.index : 0);
+      });
+    });
+  }
+
+  /// A linearizable read. `query()` runs on the driver's thread once the state has every command that any
+  /// server had acknowledged before this call, and returns the future's `reply`. It may run after the caller
+  /// has given up, so it must not refer to the caller's local variables. The read takes one index of the log.
+  template <class Query>
+  FutureFor<AppendFuture, Query> read(Query&& query) {
+    Log::Finish answer = [this, query = std::forward<Query>(query)](AppendResult& result) mutable {
+      if (result.state != FutureState::resolved) return;
+      if (log_->health_)
+        result.reply = query();
+      else
+        result = {.state = FutureState::refused, .refusal = log_->health_.error().text};
+    };
+    return log_->enqueue([this, answer = std::move(answer)](const AppendFuture& future) {
+      log_->propose(future, {}, answer);
+    });
+  }
+
+  /// Proposes that `new_cluster` takes over, as Driver::reconfigure() does.
+  AppendFuture reconfigure(const std::vector<ServerId>& new_cluster) {
+    return log_->reconfigure(new_cluster);
+  }
+  /// Takes the bytes that another server gave to `send`.
+  void receive(std::string message) { log_->receive(std::move(message)); }
+  /// Completes all futures and joins the thread, as Driver::stop() does.
+  Result<void> stop() { return log_->stop(); }
+  /// Returns the Driver, for example to follow the leader or to take over.
+  Log& log() { return *log_; }
+
+ private:
+  MachineDriver(StateMachine<T>& machine, ServerId own_id, uint64_t snapshot_after_bytes)
+      : own_id_(own_id), runner_(machine, own_id, snapshot_after_bytes) {}
+
+  static Result<std::unique_ptr<MachineDriver>> launch(const Config& config, bool member,
+                                                       Log::StorageType storage,
+                                                       std::chrono::milliseconds election_timeout,
+                                                       StateMachine<T>& machine, Settings settings,
+                                                       Options options) {
+    std::unique_ptr<MachineDriver> driver(
+        new MachineDriver(machine, config.pid, settings.snapshot_after_bytes));
+    detail::MachineRunner<T>& runner = driver->runner_;
+    auto log = Log::launch(config, member, std::move(storage), election_timeout,
+                           {.send = std::move(settings.send),
+                            .write_changes = std::move(settings.write_changes),
+                            .error = std::move(settings.error),
+                            .resume_after = 0},
+                           options,
+                           {[&runner](const Decided<MachineEntry>& entry) { return runner.apply(entry); },
+                            [&runner](Log::Replica& replica) { return runner.compact_if_due(replica); }});
+    if (!log) return tl::unexpected<Error>(log.error());
+    driver->log_ = std::move(*log);
+    return driver;
+  }
+
+  ServerId own_id_;
+  detail::MachineRunner<T> runner_;
+  std::unique_ptr<Log> log_;
+};
+
+}  // namespace paxoscope::omnipaxos
