@@ -1,6 +1,4 @@
-// Awaits a Driver's futures in a Boost.Asio coroutine. asio::awaitable accepts only Asio's own operations, so
-// async_result_of() turns a future into one. It works for a Node's async() requests too.
-#include <paxoscope/library/driver.h>
+// Awaits a Driver's futures in a Boost.Asio coroutine. It works for a Node's async() requests too.
 
 // Older versions of Boost do not detect the standard coroutines of Clang.
 #if defined(__clang__) && !defined(BOOST_ASIO_HAS_CO_AWAIT)
@@ -8,9 +6,11 @@
 #define BOOST_ASIO_HAS_STD_COROUTINE 1
 #endif
 
+#include <paxoscope/library/asio_adapter.h>
+#include <paxoscope/library/driver.h>
+
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
-#include <boost/asio/post.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <iostream>
 
@@ -18,22 +18,6 @@ namespace asio = boost::asio;
 using namespace paxoscope;
 using namespace paxoscope::omnipaxos;
 using namespace std::chrono_literals;
-
-/// An Asio operation that completes with the future's result, on the executor of whoever waits for it.
-template <class Value, class Token>
-auto async_result_of(Awaitable<Value> future, Token token) {
-  const auto start = [](auto handler, const Awaitable<Value>& started) {
-    // Without outstanding work, io_context::run() would return while the coroutine waits.
-    const auto executor =
-        asio::prefer(asio::get_associated_executor(handler), asio::execution::outstanding_work.tracked);
-    // then() copies its callback, but a handler can only be moved.
-    const auto shared = std::make_shared<decltype(handler)>(std::move(handler));
-    started.then([executor, shared](const Value& result) {
-      asio::post(executor, [resume = std::move(*shared), result]() mutable { resume(result); });
-    });
-  };
-  return asio::async_initiate<Token, void(Value)>(start, token, std::move(future));
-}
 
 asio::awaitable<void> submit_jobs(Driver<std::string>* driver) {
   const std::thread::id own_thread = std::this_thread::get_id();

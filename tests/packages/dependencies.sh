@@ -30,7 +30,7 @@ provide_packages() {
 
 provide_test_compiler() {
   provide_native_tools doctest-dev librapidcheck-dev libtomlplusplus-dev &&
-    provide_packages libcpp-hocon-dev libleatherman-dev libboost-regex-dev
+    provide_packages libasio-dev libcpp-hocon-dev libleatherman-dev libboost-regex-dev
 }
 
 provide_node() {

@@ -1,0 +1,65 @@
+// The Asio adapter, with an Asio that has cancellation.
+#include <doctest/doctest.h>
+
+// Asio's own configuration selects it in the adapter, so it comes first.
+#include <asio/co_spawn.hpp>
+#include <asio/detached.hpp>
+#include <asio/experimental/awaitable_operators.hpp>
+#include <asio/io_context.hpp>
+#include <asio/steady_timer.hpp>
+#include <asio/use_awaitable.hpp>
+
+#include "library/asio_adapter.h"
+#include "tests/library/driver_network.h"
+
+namespace test_library::asio_test {
+
+using namespace std::chrono_literals;
+using omnipaxos::AppendFuture;
+using omnipaxos::AppendResult;
+using Log = omnipaxos::Driver<KeyValue>;
+
+/// Sets `index` to that of the entry, or to 0 if the timer was first.
+::asio::awaitable<void> race_with_timer(AppendFuture future, std::chrono::milliseconds timeout,
+                                        LogIndex* index) {
+  using ::asio::experimental::awaitable_operators::operator||;
+  ::asio::steady_timer timer(co_await ::asio::this_coro::executor, timeout);
+  const auto first =
+      co_await (async_result_of(future, ::asio::use_awaitable) || timer.async_wait(::asio::use_awaitable));
+  *index = first.index() == 0 ? std::get<0>(first).index : 0;
+}
+
+LogIndex race(::asio::io_context& context, const AppendFuture& future, std::chrono::milliseconds timeout) {
+  LogIndex index = 99;
+  context.restart();
+  ::asio::co_spawn(context, race_with_timer(future, timeout, &index), ::asio::detached);
+  context.run_for(test::kBound);
+  CHECK(context.stopped());
+  return index;
+}
+
+TEST_SUITE("library") {
+  TEST_CASE("a timer cancels an Asio wait without a quorum, and the entry's fate can be awaited later") {
+    ::asio::io_context context;
+    DriverNetwork<Log> network;
+    const AppendFuture future = network.start(1, Log::start).append({"a", 1});
+    CHECK(race(context, future, 100ms) == 0);
+    network.start(2, Log::start);
+    CHECK(race(context, future, 1h) == 1);
+  }
+
+  TEST_CASE("Asio's cancellations race with completions") {
+    ::asio::io_context context;
+    DriverNetwork<Log> network;
+    Log& log = network.start(1, Log::start);
+    network.start(2, Log::start);
+    for (LogIndex index = 1; index <= 100; ++index) {
+      const AppendFuture future = log.append({"a", index});
+      const LogIndex seen = race(context, future, std::chrono::milliseconds(index % 2));
+      CHECK((seen == 0 || seen == index));
+      CHECK(future.wait().index == index);
+    }
+  }
+}
+
+}  // namespace test_library::asio_test
