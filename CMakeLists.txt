@@ -23,6 +23,7 @@ endif()
 option(PAXOSCOPE_INSTALL "Generate install rules" ${PROJECT_IS_TOP_LEVEL})
 
 list(PREPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/core/cmake ${PROJECT_SOURCE_DIR}/ui/cmake)
+include(Paths)
 include(Settings)  # language level, warnings, ccache
 include(Optimization)
 include(Units)

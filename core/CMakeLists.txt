@@ -1,13 +1,13 @@
 # The library, paxoscope_core: the foundations, the protocols, the simulator, and the parts of embedding/ that need no server.
 # README.md describes the groups. The page has no use for files, sockets or the fuzzer.
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS foundations/*.cpp protocols/*.cpp simulator/*.cpp embedding/library/*.cpp)
-list(FILTER sources EXCLUDE REGEX "/core/simulator/history/readers/")
+paxoscope_glob(sources GLOB_RECURSE foundations/*.cpp protocols/*.cpp simulator/*.cpp embedding/library/*.cpp)
+list(FILTER sources EXCLUDE REGEX "${PAXOSCOPE_ROOT_REGEX}/core/simulator/history/readers/")
 # Paxos and Driver write files with these parts of the server, so they are built here instead.
 set(file_writers configuration/file_logger.cpp live/private_trace.cpp live/trace_file.cpp platform/output_file.cpp)
 list(TRANSFORM file_writers PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/server/node/)
 list(APPEND sources ${file_writers})
 if(EMSCRIPTEN)
-  list(FILTER sources EXCLUDE REGEX "/core/(simulator/fuzzing|simulator/swarm|server|embedding)/")
+  list(FILTER sources EXCLUDE REGEX "${PAXOSCOPE_ROOT_REGEX}/core/(simulator/fuzzing|simulator/swarm|server|embedding)/")
 endif()
 
 # Only what reads JSON needs nlohmann-json. A library that is built without it has everything else, and still writes traces.
@@ -31,8 +31,8 @@ endif()
 # one of a new protocol, is compiled alone. Natively the foundations, the protocols and the simulator share no unit, so that each sees only its own roots.
 set(small_protocols protocols/pbft protocols/two_phase_commit protocols/paxos)
 set(subjects ${sources})  # They are joined apart, so that rewording a story recompiles no protocol.
-list(FILTER subjects INCLUDE REGEX "/core/protocols/.*/subjects\\.cpp$")
-list(TRANSFORM subjects REPLACE ".*/core/protocols/" protocols/)
+list(FILTER subjects INCLUDE REGEX "${PAXOSCOPE_ROOT_REGEX}/core/protocols/.*/subjects\\.cpp$")
+list(TRANSFORM subjects REPLACE "${PAXOSCOPE_ROOT_REGEX}/core/protocols/" protocols/)
 paxoscope_join(sources core_subjects ${subjects})
 if(PAXOSCOPE_PUBLISHING)
   paxoscope_join_core_for_download(sources)
@@ -81,7 +81,7 @@ endif()
 # Readers for recorded client histories. They need nlohmann-json, so they are not part of the installed library.
 if(NOT PAXOSCOPE_PARTS STREQUAL "library")
   paxoscope_require_headers(header_json nlohmann-json nlohmann-json3-dev nlohmann_json)
-  file(GLOB reader_sources CONFIGURE_DEPENDS simulator/history/readers/*.cpp)
+  paxoscope_glob(reader_sources GLOB simulator/history/readers/*.cpp)
   paxoscope_join(reader_sources core_history_readers)
   paxoscope_library(paxoscope_history_readers ${reader_sources})
   set_target_properties(paxoscope_history_readers PROPERTIES EXCLUDE_FROM_ALL ON)
@@ -94,7 +94,7 @@ endif()
 
 if(NOT EMSCRIPTEN AND NOT PAXOSCOPE_FUZZ)
   # test_storage() catches what the user's storage throws. Only a program that calls it links it.
-  file(GLOB storage_test_sources CONFIGURE_DEPENDS embedding/testing/storage/*.cpp)
+  paxoscope_glob(storage_test_sources GLOB embedding/testing/storage/*.cpp)
   paxoscope_join(storage_test_sources core_storage_test)
   paxoscope_roots_by_source(${storage_test_sources})
   target_sources(paxoscope_core PRIVATE ${storage_test_sources})

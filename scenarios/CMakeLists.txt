@@ -28,7 +28,7 @@ set(first_scenarios what-is-consensus replicated-state-machines majorities-and-q
     follower-read stale-read lease-drift lease-late duplicate-command no-sessions
     register register-writers register-half-write register-inversion register-retry register-buffer register-quorums register-local-reads
     play-the-traitor)
-file(GLOB all_scenarios CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.toml)
+paxoscope_glob(all_scenarios GLOB *.toml)
 set(scenario_files "")
 foreach(name ${first_scenarios})
   if(${CMAKE_CURRENT_SOURCE_DIR}/${name}.toml IN_LIST all_scenarios)
@@ -43,7 +43,7 @@ set(generated ${PAXOSCOPE_GENERATED_DIR}/scenarios)
 set(PAXOSCOPE_PAGE_BUILTIN_SOURCE ${generated}/builtin_page.cpp PARENT_SCOPE)
 set(PAXOSCOPE_PAGE_SCENARIOS ${generated}/scenarios.json ${generated}/released.json ${generated}/counterexamples.json PARENT_SCOPE)
 # The list changes when a file is removed, which no timestamp would show.
-file(GLOB released_files CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/released/*.toml)
+paxoscope_glob(released_files GLOB released/*.toml)
 file(CONFIGURE OUTPUT released-files.txt CONTENT "@released_files@" @ONLY)
 add_custom_command(
   OUTPUT ${generated}/builtin.cpp ${generated}/builtin.h ${generated}/builtin_page.cpp ${generated}/scenarios.json ${generated}/released.json
@@ -51,7 +51,7 @@ add_custom_command(
   DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_scenarios.py ${scenario_files} ${released_files} ${CMAKE_CURRENT_BINARY_DIR}/released-files.txt
   COMMENT "Embedding scenarios" VERBATIM)
 
-file(GLOB counterexample_files CONFIGURE_DEPENDS broken/*.toml counterexamples/*.txt)
+paxoscope_glob(counterexample_files GLOB broken/*.toml counterexamples/*.txt)
 add_custom_command(
   OUTPUT ${generated}/known_counterexamples.cpp ${generated}/counterexamples.json
   COMMAND ${PAXOSCOPE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed_counterexamples.py ${generated}/known_counterexamples.cpp ${counterexample_files}

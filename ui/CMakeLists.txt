@@ -10,10 +10,10 @@ endif()
 include(ImGui)  # compiled from source
 include(Fonts)
 
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-list(FILTER sources EXCLUDE REGEX "/ui/(arguments|book|cli|desktop|cmake)/")
+paxoscope_glob(sources GLOB_RECURSE *.cpp)
+list(FILTER sources EXCLUDE REGEX "${PAXOSCOPE_ROOT_REGEX}/ui/(arguments|book|cli|desktop|cmake)/")
 if(EMSCRIPTEN)  # The page knows nothing of its C++ source.
-  list(FILTER sources EXCLUDE REGEX "/ui/views/tools/source/")
+  list(FILTER sources EXCLUDE REGEX "${PAXOSCOPE_ROOT_REGEX}/ui/views/tools/source/")
 endif()
 # The table of panels stays apart: a program can bring another one.
 list(FILTER sources EXCLUDE REGEX "/tools/panels\\.cpp$")
@@ -30,7 +30,7 @@ paxoscope_precompile(paxoscope_ui engine/run/simulation.h ui/kit/view.h ui/kit/w
 paxoscope_without_exceptions(paxoscope_ui imgui)
 
 # The book is written while the site is built, so the app does not contain its code.
-file(GLOB book_sources CONFIGURE_DEPENDS book/*.cpp)
+paxoscope_glob(book_sources GLOB book/*.cpp)
 paxoscope_join(book_sources ui_book)
 set(book_texts ${CMAKE_CURRENT_SOURCE_DIR}/book/chapters.toml ${CMAKE_CURRENT_SOURCE_DIR}/book/comparison.toml)
 set(book_text_source ${PAXOSCOPE_GENERATED_DIR}/ui/book_texts.cpp)
@@ -61,7 +61,7 @@ if(glfw3_FOUND AND OPENGL_FOUND AND PNG_FOUND)
   file(READ ${sample_failure} sample_trace)
   file(CONFIGURE OUTPUT ${PAXOSCOPE_GENERATED_DIR}/ui/sample_failure.h
        CONTENT "#pragma once\ninline constexpr char kSampleFailure[] = R\"trace(@sample_trace@)trace\";\n" @ONLY)
-  file(GLOB desktop_sources CONFIGURE_DEPENDS arguments/*.cpp desktop/*.cpp)
+  paxoscope_glob(desktop_sources GLOB arguments/*.cpp desktop/*.cpp)
   list(FILTER desktop_sources EXCLUDE REGEX "/(main|live_request)\\.cpp$")
   paxoscope_join(desktop_sources ui_desktop_arguments arguments desktop/command_line.cpp)  # CLI11 is slow to compile.
   paxoscope_join(desktop_sources ui_desktop)

@@ -38,15 +38,15 @@ function(paxoscope_module name)
   add_custom_command(TARGET ${name} POST_BUILD
     COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} ${CMAKE_CURRENT_LIST_DIR}/cmake/reorder_wasm.mjs ${PROJECT_BINARY_DIR}/${name}.wasm
     VERBATIM)
-  file(GLOB reorder_scripts ${CMAKE_CURRENT_LIST_DIR}/cmake/*wasm*.mjs)
+  paxoscope_glob(reorder_scripts GLOB cmake/*wasm*.mjs)
   set_property(TARGET ${name} APPEND PROPERTY LINK_DEPENDS ${reorder_scripts})
 endfunction()
 
-file(GLOB binding_sources CONFIGURE_DEPENDS *.cpp)
+paxoscope_glob(binding_sources GLOB *.cpp)
 paxoscope_join(binding_sources web_bindings bindings.cpp engine.cpp metrics.cpp progress.cpp questions.cpp story.cpp)
-file(GLOB app_sources CONFIGURE_DEPENDS app/*.cpp)
+paxoscope_glob(app_sources GLOB app/*.cpp)
 paxoscope_join(app_sources web_app)
-file(GLOB engine_sources CONFIGURE_DEPENDS engine/*.cpp)
+paxoscope_glob(engine_sources GLOB engine/*.cpp)
 
 # Embind's thread-local variable is plain only without -mbulk-memory, which -flto would bring in from the other units.
 if(EMSCRIPTEN_VERSION VERSION_LESS 4)
@@ -89,12 +89,12 @@ set(app_wasm ${PROJECT_BINARY_DIR}/app.wasm)
 set(app_files ${app_wasm} ${PROJECT_BINARY_DIR}/app.js)
 
 # --- files that are copied. The page's modules are minified instead, below.
-file(GLOB page_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/public/*)
+paxoscope_glob(page_files GLOB ../public/*)
 list(FILTER page_files EXCLUDE REGEX "/index\\.html$")
 set(page_modules ${page_files})
 list(FILTER page_modules INCLUDE REGEX "\\.js$")
 list(FILTER page_modules EXCLUDE REGEX "/(opening|worker)\\.js$")  # One is a plain script, and a test patches the other.
-file(GLOB script_files CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*.js ${CMAKE_CURRENT_LIST_DIR}/*.d.ts)
+paxoscope_glob(script_files GLOB *.js *.d.ts)
 list(FILTER script_files EXCLUDE REGEX "/service-worker\\.js$")
 set(copies "")
 set(minified "")
@@ -192,7 +192,7 @@ add_custom_command(
 
 # --- the manual. SCORM packages leave it out.
 set(PAXOSCOPE_RELEASE_URL "" CACHE STRING "The address of the release's files, for the install command in the manual")
-file(GLOB manual_sources CONFIGURE_DEPENDS docs/* ${PROJECT_SOURCE_DIR}/core/rules/*.md ${PROJECT_SOURCE_DIR}/ui/pictures/*)
+paxoscope_glob(manual_sources GLOB docs/* ../core/rules/*.md ../ui/pictures/*)
 file(CONFIGURE OUTPUT manual-sources.txt CONTENT "@manual_sources@" @ONLY)  # changes when a page is deleted
 add_custom_command(
   OUTPUT ${manual}/index.html

@@ -1,4 +1,5 @@
 # Downloads what the machine does not have. Every download is verified against a checksum and kept for all presets.
+include(${CMAKE_CURRENT_LIST_DIR}/Paths.cmake)
 set(PAXOSCOPE_FETCH_DIR ${PROJECT_SOURCE_DIR}/build/fetched CACHE PATH "Fetched sources, shared by all presets")
 
 # Unpacks and deletes an archive that contains one top-level directory, which becomes DIRECTORY. Sets ERROR_VARIABLE to the reason
@@ -8,7 +9,8 @@ function(paxoscope_unpack archive directory error_variable)
   file(REMOVE_RECURSE ${scratch})
   file(MAKE_DIRECTORY ${scratch})
   execute_process(COMMAND ${CMAKE_COMMAND} -E tar xf ${archive} WORKING_DIRECTORY ${scratch} RESULT_VARIABLE status ERROR_VARIABLE errors)
-  file(GLOB top ${scratch}/*)
+  paxoscope_escape_glob(scratch_glob ${scratch})
+  file(GLOB top ${scratch_glob}/*)
   list(LENGTH top count)
   if(NOT status EQUAL 0)
     string(REGEX REPLACE "CMake Error: |\n.*" "" errors "${errors}")

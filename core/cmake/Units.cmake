@@ -110,6 +110,16 @@ function(paxoscope_thin_archives)
   endif()
 endfunction()
 
+# Runs last, because a parent project may set its own pools after it has added this one.
+function(paxoscope_declare_job_pool)
+  get_property(pools GLOBAL PROPERTY JOB_POOLS)
+  if(NOT pools)
+    set(pools ${CMAKE_JOB_POOLS})  # CMake ignores this variable once the property is set.
+  endif()
+  get_property(own_pool GLOBAL PROPERTY PAXOSCOPE_JOB_POOL)
+  set_property(GLOBAL PROPERTY JOB_POOLS ${pools} ${own_pool})
+endfunction()
+
 # Makes Ninja run only as many compilers as fit in the machine's memory, or in its container's.
 function(paxoscope_limit_compilers mib_per_compiler)
   cmake_host_system_information(RESULT memory_mib QUERY TOTAL_PHYSICAL_MEMORY)
@@ -127,7 +137,8 @@ function(paxoscope_limit_compilers mib_per_compiler)
     set(compilers 1)
   endif()
   message(STATUS "Compilers that fit in ${memory_mib} MiB of memory: ${compilers}")
-  set_property(GLOBAL APPEND PROPERTY JOB_POOLS paxoscope_compilers=${compilers})
+  set_property(GLOBAL PROPERTY PAXOSCOPE_JOB_POOL paxoscope_compilers=${compilers})
+  cmake_language(DEFER DIRECTORY ${CMAKE_SOURCE_DIR} CALL paxoscope_declare_job_pool)
   set(CMAKE_JOB_POOL_COMPILE paxoscope_compilers PARENT_SCOPE)
 endfunction()
 

@@ -6,6 +6,7 @@
 # Our sources include each other by bare paths, such as "base/types.h", for which a compiler would take a user's header of that name.
 # In the tree each such path is relative to the including file, which is where a compiler looks first. Line numbers stay the same.
 cmake_policy(VERSION 3.25)
+include(${CMAKE_CURRENT_LIST_DIR}/Paths.cmake)
 
 # Sets RESULT to the file that PATH names in the first root that has it.
 function(paxoscope_find_in_roots result path named_by)
@@ -65,7 +66,8 @@ while(waiting)
 endwhile()
 
 # The whole directory is installed, so it must not keep a header that has left the tree, nor that header's directory.
-file(GLOB_RECURSE entries LIST_DIRECTORIES true RELATIVE "${TREE}" "${TREE}/*")
+paxoscope_escape_glob(tree_glob "${TREE}")
+file(GLOB_RECURSE entries LIST_DIRECTORIES true RELATIVE "${TREE}" "${tree_glob}/*")
 foreach(entry IN LISTS entries)
   string(FIND ";${paths}" ";${entry}/" position)
   if(position EQUAL -1 AND NOT entry IN_LIST paths)

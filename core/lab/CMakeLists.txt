@@ -9,11 +9,11 @@ add_custom_command(OUTPUT ${unicode_tables} COMMAND ${PAXOSCOPE_PYTHON} ${unicod
 add_custom_target(unicode-tables DEPENDS ${unicode_tables})
 
 # These come first in their unit, because the engine's declarations would make some of their calls ambiguous.
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS feasibility/*.cpp notation/*.cpp)
-file(GLOB_RECURSE all_sources CONFIGURE_DEPENDS *.cpp ${PROJECT_SOURCE_DIR}/core/teaching/*.cpp)
+paxoscope_glob(sources GLOB_RECURSE feasibility/*.cpp notation/*.cpp)
+paxoscope_glob(all_sources GLOB_RECURSE *.cpp ../teaching/*.cpp)
 list(APPEND sources ${all_sources})
 list(REMOVE_DUPLICATES sources)
-list(FILTER sources EXCLUDE REGEX "/core/lab/engine/(history_picture|link)/")  # These two are libraries of their own.
+list(FILTER sources EXCLUDE REGEX "${PAXOSCOPE_ROOT_REGEX}/core/lab/engine/(history_picture|link)/")  # These two are libraries of their own.
 if(EMSCRIPTEN)  # Only the native programs use these.
   list(FILTER sources EXCLUDE REGEX "/(atlas/atlas|debug/condition_finder|debug/reload|debug/source_lines|debug/source_outline|export/etcd_[a-z]+|work/work_directory)\\.cpp$")
 endif()
@@ -37,7 +37,7 @@ paxoscope_precompile(paxoscope_lab engine/run/simulation.h)
 target_link_libraries(paxoscope_lab PUBLIC paxoscope_core header_json)
 
 # The picture of a recorded client history. Built only for the programs that link it.
-file(GLOB history_sources CONFIGURE_DEPENDS engine/history_picture/*.cpp)
+paxoscope_glob(history_sources GLOB engine/history_picture/*.cpp)
 paxoscope_join(history_sources lab_history_picture)
 paxoscope_library(paxoscope_histories ${history_sources})
 set_target_properties(paxoscope_histories PROPERTIES EXCLUDE_FROM_ALL ON)
@@ -55,7 +55,7 @@ find_package(ZLIB QUIET)
 if(NOT ZLIB_FOUND)
   message(FATAL_ERROR "zlib was not found. Install zlib1g-dev (apt) or zlib (conda-forge).")
 endif()
-file(GLOB link_sources CONFIGURE_DEPENDS engine/link/*.cpp)
+paxoscope_glob(link_sources GLOB engine/link/*.cpp)
 list(FILTER link_sources EXCLUDE REGEX "/url_text\\.cpp$")
 paxoscope_join(link_sources lab_link)
 paxoscope_library(paxoscope_link ${link_sources})

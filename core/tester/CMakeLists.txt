@@ -2,7 +2,7 @@
 include_directories(${PAXOSCOPE_ROOTS_OF_tester})
 
 # The deterministic part: what a run is, how it is played and shrunk, and its verdict.
-file(GLOB sources CONFIGURE_DEPENDS model/*.cpp play/*.cpp checks/*.cpp)
+paxoscope_glob(sources GLOB model/*.cpp play/*.cpp checks/*.cpp)
 paxoscope_join(sources tester)
 paxoscope_library(paxoscope_testing ${sources})
 paxoscope_without_exceptions(paxoscope_testing)
@@ -10,10 +10,10 @@ target_link_libraries(paxoscope_testing PUBLIC paxoscope_core)
 
 # The shell, which builds and runs the program under test.
 find_package(Threads REQUIRED)
-file(GLOB shell_sources CONFIGURE_DEPENDS go/*.cpp maelstrom/*.cpp process/*.cpp session/*.cpp supervisor/*.cpp)
+paxoscope_glob(shell_sources GLOB go/*.cpp maelstrom/*.cpp process/*.cpp session/*.cpp supervisor/*.cpp)
 paxoscope_join(shell_sources tester_shell)
-file(GLOB carried_files CONFIGURE_DEPENDS go/adapter/*.go go/runtime/*.go starters/python/*.py
-     starters/go/*.go starters/go/go.mod starters/cpp/*.h starters/cpp/*.cpp starters/cpp/Makefile)
+paxoscope_glob(carried_files GLOB go/adapter/*.go go/runtime/*.go starters/python/*.py
+               starters/go/*.go starters/go/go.mod starters/cpp/*.h starters/cpp/*.cpp starters/cpp/Makefile)
 set(embedded_files ${PAXOSCOPE_GENERATED_DIR}/embedded_files.cpp)
 add_custom_command(
   OUTPUT ${embedded_files}

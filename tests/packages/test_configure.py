@@ -1,5 +1,7 @@
 """Checks of the build scripts that compile nothing. The other scripts in this directory belong to the deep run."""
 
+import itertools
+import json
 import os
 import re
 import shutil
@@ -47,6 +49,43 @@ class SubprojectTest(ScratchTest):
         self.assertNotIn(f"-I{SOURCE}", command)
         self.assertEqual([word for word in command if word.startswith(("-O", "-W", "-f", "-D"))], [])
         self.output(*command, "-E", cwd=self.directory / "build")
+
+    def configure_parent(self, parent: Path, *options: str, before: str = "", after: str = "") -> None:
+        parent.mkdir(parents=True)
+        (parent / "paxoscope").symlink_to(SOURCE)
+        (parent / "CMakeLists.txt").write_text(f"""
+            cmake_minimum_required(VERSION 3.25)
+            project(parent C CXX)
+            {before}
+            add_subdirectory(paxoscope)
+            {after}""")
+        self.output("cmake", "-G", "Ninja", "-B", "build", *options, cwd=parent)
+
+    def test_its_path_does_not_change_what_is_compiled(self):
+        def compiled(parent):
+            options = ["-DCMAKE_EXPORT_COMPILE_COMMANDS=ON"]
+            if IMGUI.is_dir():
+                options += ["-DPAXOSCOPE_PARTS=programs", f"-DPAXOSCOPE_FETCH_DIR={IMGUI.parent}"]
+            self.configure_parent(parent, *options)
+            commands = json.loads((parent / "build/compile_commands.json").read_text())
+            units = {unit.name: unit.read_text() for unit in (parent / "build/paxoscope/joined").iterdir()}
+            return sorted(entry["file"].removeprefix(str(parent)) for entry in commands), units
+
+        expected = compiled(self.directory / "plain")
+        our_directories = "core/server/node/configuration/core/simulator/history/readers/core/protocols/ui/cli/serve"
+        for path in (f"{our_directories}/core/lab/engine/link", "c++ (copy) [1] {2} ^a.b", "p*", "pl?in"):
+            with self.subTest(path):
+                self.assertEqual(compiled(self.directory / path), expected)
+                # The include tree of a neighbour whose name matches the path as a pattern is left alone.
+                self.assertTrue((self.directory / "plain/build/paxoscope/public-include/paxoscope/node").is_dir())
+
+    def test_the_parent_keeps_its_job_pools(self):
+        pools = ("set_property(GLOBAL PROPERTY JOB_POOLS links=1)", "set(CMAKE_JOB_POOLS links=1)")
+        for number, (when, pool) in enumerate(itertools.product(("before", "after"), pools)):
+            with self.subTest(when=when, pool=pool):
+                parent = self.directory / str(number)
+                self.configure_parent(parent, "-DCMAKE_JOB_POOL_LINK=links", **{when: pool})
+                self.output("ninja", "-C", "build", "-t", "targets", cwd=parent)  # An undeclared pool is an error.
 
 
 @unittest.skipUnless(IMGUI.is_dir(), "the build did not download Dear ImGui")

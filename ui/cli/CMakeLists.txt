@@ -2,9 +2,9 @@
 include_directories(${PAXOSCOPE_INCLUDE_ROOTS})
 paxoscope_find_headers(header_cli11 CLI CLI11 CLI11::CLI11)
 paxoscope_require_headers(header_cli11 CLI11 libcli11-dev cli11)
-file(GLOB command_sources CONFIGURE_DEPENDS *.cpp */*.cpp test/autograder/*.cpp ${PROJECT_SOURCE_DIR}/ui/arguments/*.cpp)
+paxoscope_glob(command_sources GLOB *.cpp */*.cpp test/autograder/*.cpp ../arguments/*.cpp)
 if(NOT TARGET paxoscope_node)
-  list(FILTER command_sources EXCLUDE REGEX "/ui/cli/(serve|live/|fuzz_server)")
+  list(FILTER command_sources EXCLUDE REGEX "${PAXOSCOPE_ROOT_REGEX}/ui/cli/(serve|live/|fuzz_server)")
 endif()
 paxoscope_join(command_sources ui_cli)
 # A library, main() included: the tests link it with a table of protocols of their own.

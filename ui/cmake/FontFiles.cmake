@@ -1,4 +1,5 @@
 # Sets font_files to a list of NAME=FILE. Each font comes from the system if it is installed there, and from npm otherwise.
+include(${CMAKE_CURRENT_LIST_DIR}/../../core/cmake/Paths.cmake)
 set(PAXOSCOPE_FONTS "$ENV{PAXOSCOPE_FONTS}" CACHE PATH "The directory below which to look for fonts; empty: the system's font directories")
 set(font_directories ${PAXOSCOPE_FONTS})
 if(APPLE AND NOT PAXOSCOPE_FONTS)
@@ -15,6 +16,7 @@ function(paxoscope_find_font name stem debian_package npm_package sha256 npm_fil
   set(found "")
   set(npm_directory "")
   foreach(directory ${font_directories})
+    paxoscope_escape_glob(directory ${directory})
     file(GLOB_RECURSE matches ${directory}/${stem}.otf ${directory}/${stem}.ttf)
     list(APPEND found ${matches})
   endforeach()

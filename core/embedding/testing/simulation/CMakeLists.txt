@@ -1,6 +1,6 @@
 # test_state_machine(). It is a library of its own, because it replaces the C library's wall clock.
 include_directories(${PAXOSCOPE_ROOTS_OF_embedding})
-file(GLOB sources CONFIGURE_DEPENDS *.cpp)
+paxoscope_glob(sources GLOB *.cpp)
 paxoscope_join(sources testing_simulation)
 paxoscope_library(paxoscope_simulation ${sources})
 target_link_libraries(paxoscope_simulation PUBLIC paxoscope_server_sim ${CMAKE_DL_LIBS})
