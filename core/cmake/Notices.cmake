@@ -1,15 +1,17 @@
 # The licences of everything that the site and the programs contain.
 
-# paxoscope_add_notice(TITLE LICENCE_NAME LOCATION DEBIAN_PACKAGE [LICENCE_FILE…] [CREDITS LINE…])
+# paxoscope_add_notice(TITLE LICENCE_NAME LOCATION DEBIAN_PACKAGES [LICENCE_FILE…] [CREDITS LINE…])
 # Records a third-party component that was found at LOCATION. Its notice is the first LICENCE_FILE that exists, or else the
-# copyright file of DEBIAN_PACKAGE in the same prefix as LOCATION. If there is neither, the notice only names the licence.
+# copyright file of one of DEBIAN_PACKAGES in the same prefix as LOCATION. If there is neither, the notice only names the licence.
 # CREDITS come before that text, and have what it omits, such as the authors of code that the component has taken from others.
-function(paxoscope_add_notice title licence_name location debian_package)
+function(paxoscope_add_notice title licence_name location debian_packages)
   cmake_parse_arguments(PARSE_ARGV 4 notice "" "" CREDITS)
   set(candidates ${notice_UNPARSED_ARGUMENTS})
   while(location MATCHES "^(.+)/[^/]*$")
     set(location ${CMAKE_MATCH_1})
-    list(APPEND candidates ${location}/share/doc/${debian_package}/copyright)
+    foreach(package ${debian_packages})
+      list(APPEND candidates ${location}/share/doc/${package}/copyright)
+    endforeach()
   endwhile()
   set(text "Distributed under the ${licence_name}.")
   foreach(file ${candidates})

@@ -94,6 +94,35 @@ class FontTest(DownloadTest):
         self.run_command(*configure, succeeds=True)
         self.assertEqual((self.directory / "package/web/Inter-Regular.ttf").read_text(), "complete\n")
 
+    def find_fonts(self, *files: str, succeeds: bool = True) -> str:
+        """Looks for the fonts among these files, each of which contains its own name. npm fails."""
+        for file in ("fonts/Inter-Regular.otf", "fonts/Inter-SemiBold.otf", "fonts/JetBrainsMono-Medium.ttf", *files):
+            path = self.directory / "[usr]/share" / file
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_text(file)
+        (self.directory / "CMakeLists.txt").write_text(f"""
+            cmake_minimum_required(VERSION 3.25)
+            project(fonts NONE)
+            set(CMAKE_MODULE_PATH "{SOURCE}/core/cmake" "{SOURCE}/ui/cmake")
+            set(PAXOSCOPE_FONTS "{self.directory}/[usr]/share/fonts")
+            include(Download)
+            include(Notices)
+            include(FontFiles)
+            paxoscope_write_notices(notices.txt)""")
+        self.stand_in("npm", "exit 1")
+        return self.run_command("cmake", "-G", "Ninja", "-B", "build", succeeds=succeeds)
+
+    def test_the_icons_get_the_notice_of_the_package_that_has_version_4(self) -> None:
+        current, legacy = "doc/fonts-font-awesome/copyright", "doc/fonts-font-awesome-legacy/copyright"
+        for notice in (current, legacy):
+            self.find_fonts("fonts/fontawesome-webfont.ttf", notice)
+            self.assertIn(notice, (self.directory / "build/notices.txt").read_text())
+
+    def test_no_package_is_advised_if_the_systems_fonts_are_not_searched(self) -> None:
+        errors = self.find_fonts(succeeds=False)
+        self.assertIn("npm could not download font-awesome@4.7.0", errors)
+        self.assertNotIn("(apt)", errors)
+
 
 class SourcePackageTest(DownloadTest):
     def setUp(self) -> None:

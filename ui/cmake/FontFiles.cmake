@@ -23,6 +23,9 @@ function(paxoscope_find_font name stem debian_package npm_package sha256 npm_fil
   if(found)
     list(GET found 0 file)
   else()
+    if(PAXOSCOPE_FONTS)
+      set(debian_package "")  # Installing it would not help, because the system's directories are not searched.
+    endif()
     paxoscope_npm_package(npm_directory ${npm_package} ${sha256} ${debian_package})
     string(REGEX REPLACE "\\.woff2$" ".ttf" file ${npm_directory}/${npm_file})
   endif()
@@ -54,4 +57,5 @@ paxoscope_add_notice("JetBrains Mono (a subset)" ${font_licence} ${font_file} fo
 
 paxoscope_find_font(font_awesome fontawesome-webfont fonts-font-awesome font-awesome@4.7.0
                     92042b715919e17499ded134884b0318fd88041efac9b0f3204069df52222a61 fonts/fontawesome-webfont.ttf)
-paxoscope_add_notice("Font Awesome 4.7 (a subset of the font)" ${font_licence} ${font_file} fonts-font-awesome)
+# After Debian 13, fonts-font-awesome has version 7, and depends on fonts-font-awesome-legacy, which has this file.
+paxoscope_add_notice("Font Awesome 4.7 (a subset of the font)" ${font_licence} ${font_file} "fonts-font-awesome-legacy;fonts-font-awesome")

@@ -32,6 +32,8 @@ PAGE_TEXT = [point for point in LATIN if point < 0x100] + [*map(ord, "Ωα")] + 
 
 # The grid of each face: a fraction of its own, so that stems stay even.
 UNITS_PER_EM = {"inter_regular": 704, "inter_semibold": 704, "jetbrains_mono": 500, "font_awesome": 448}
+# Font Awesome 4.7's own ascent and descent. Distributions that rebuild the font change them, which would shift the icons.
+ICON_METRICS = (1536, -256)
 UNREAD = ["GSUB", "GPOS", "GDEF", "STAT", "DSIG", "kern", "FFTM", "OS/2", "name", "post", "gasp"]
 
 HEADER = """// Written by the build. Subset fonts, as they are handed to ImGui.
@@ -108,7 +110,7 @@ def forget_names(font):
     font.glyphOrder = [new[name] for name in order]
 
 
-def subset_bytes(path, points, units_per_em):
+def subset_bytes(path, points, units_per_em, metrics=None):
     options = subset.Options()
     options.layout_features = []
     options.hinting = False
@@ -121,6 +123,8 @@ def subset_bytes(path, points, units_per_em):
     subsetter = subset.Subsetter(options)
     subsetter.populate(unicodes=points)
     subsetter.subset(font)
+    if metrics:
+        font["hhea"].ascent, font["hhea"].descent = metrics
     round_outlines(font, units_per_em)
     if "CFF " in font:
         forget_names(font)
@@ -179,7 +183,7 @@ def main(theme_header, folder, *fonts):
         absent = [p for p in points if p not in known]
         if icons and absent:
             sys.exit(f"{path} has no glyph for {[hex(p) for p in absent]}")
-        data = subset_bytes(path, [p for p in points if p in known], UNITS_PER_EM[name])
+        data = subset_bytes(path, [p for p in points if p in known], UNITS_PER_EM[name], ICON_METRICS if icons else None)
         declared += f"extern const FontData {name};\n"
         whole += definition(name, data)
         if not icons:
