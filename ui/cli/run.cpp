@@ -236,13 +236,15 @@ int run_one(const RunArguments& arguments, Opened opened) {
   return held(run.scenario(), summary) ? kHeld : kNotHeld;
 }
 
-/// The next line, without its end; what goes beyond the longest link is dropped, but for a byte that tells. False: none.
+/// Reads the next line without its line ending, or returns false at the end of the input. It stops within a line that is longer than any link.
 bool read_line(std::string& line) {
   line.clear();
   int c = std::getchar();
   if (c == EOF) return false;
-  for (; c != EOF && c != '\n'; c = std::getchar())
-    if (line.size() <= kMaxLinkBytes) line += static_cast<char>(c);
+  for (; c != EOF && c != '\n'; c = std::getchar()) {
+    line += static_cast<char>(c);
+    if (line.size() > kMaxLinkBytes + 1) return true;  // The longest link may be followed by a carriage return.
+  }
   if (!line.empty() && line.back() == '\r') line.pop_back();
   return true;
 }
@@ -266,6 +268,7 @@ int run_links(const RunArguments& arguments) {
     }
     const bool fine = opened && held(opened->run->scenario(), judged_summary(*opened->run));
     worst = std::max(worst, !opened ? kBadInput : fine ? kHeld : kNotHeld);
+    if (line.size() > kMaxLinkBytes) break;  // The line may never end.
   }
   return worst;
 }
