@@ -6,8 +6,10 @@
 
 #include <boost/asio/io_context.hpp>
 #include <string>
+#include <thread>
 
 #include "node/io/clients.h"
+#include "node/io/join.h"
 #include "node/store/store_service.h"
 #include "protocols.h"
 #include "serve_processes.h"
@@ -45,6 +47,20 @@ int keepalive_seconds(int client) {
 }
 
 TEST_SUITE("lost connections") {
+  TEST_CASE("the outcome of a join is unknown if the connection is lost after the request") {
+    using boost::asio::ip::tcp;
+    boost::asio::io_context context;
+    tcp::acceptor listener(context, tcp::v4());
+    listener.bind({boost::asio::ip::address_v4::loopback(), 0});
+    const ServerAddress address{0, "127.0.0.1", listener.local_endpoint().port()};
+    const auto error = [&] { return ask_to_join(address, {}, nullptr).error().text; };
+    CHECK(error().starts_with("--join: cannot reach"));
+    listener.listen();
+    std::thread server([&] { listener.accept().wait(tcp::socket::wait_read); });
+    CHECK(error().starts_with("it is unknown whether"));
+    server.join();
+  }
+
   TEST_CASE("SIGHUP stops a server as SIGTERM does, unless it was started with the signal ignored") {
     const auto previous = ::signal(SIGHUP, SIG_DFL);
     Cluster servers(1);

@@ -31,7 +31,7 @@ struct ManualNode final : NodeCore {
   void change_members(const std::vector<ServerId>&, Done) override {}
   void hand_over(ServerId, Done) override {}
   void save_state(Done) override {}
-  void bring_state(std::shared_ptr<Parts>, Done) override {}
+  void bring_state(std::shared_ptr<Parts>, Done done) override { writes.push_back(std::move(done)); }
   NodeStatus status() const override { return {}; }
 
   std::vector<std::string> entries;
@@ -71,6 +71,14 @@ TEST_SUITE("store service") {
     CHECK(client.replies() == "_\r\n");
     CHECK(client.store.values().state().time_ms == 1'234);
     CHECK(!client.store.machine().try_apply(2, "not a request"));
+  }
+
+  TEST_CASE("a restore whose outcome is unknown is not reported as a plain failure") {
+    ManualNode node;
+    std::string error;
+    restore_once(node, "backup", nullptr, [&](const auto& outcome) { error = outcome.error().text; });
+    node.writes.at(0)({Ending::Kind::unknown, "the server is shutting down"});
+    CHECK(error.find("may still complete") != std::string::npos);
   }
 
   TEST_CASE("pipelined reads do not go back in time when the node retries the earlier one") {

@@ -28,6 +28,19 @@ TEST_CASE(
   });
 }
 
+TEST_CASE("a join that loses its quorum is reported as unknown, because it may still take effect") {
+  RunningCluster test(server_protocols().front(), 1, {{}, {}, {}});
+  REQUIRE(test.insist("a leader", [&] { return test.call(0, {{"LEAD", "1"}}, kSecond).text == "1 2 3"; }));
+  std::string error;
+  test.on_exit = [&error](const Notice& notice) { error = notice.text; };
+  for (const MachineId follower : {1, 2}) test.strike(FaultKind::pause, follower);
+  test.start_joiner(0);
+  REQUIRE(test.wait_for([&] { return !error.empty(); }, 20 * kSecond));
+  INFO(error);
+  CHECK(error.starts_with("it is unknown whether"));
+  CHECK(error.find("timed out waiting for a quorum") != std::string::npos);
+}
+
 TEST_CASE("a joiner that freezes does not hold up a removal") {
   for_protocols_with(&ProtocolTraits::has_learners, [](const Protocol<Payload>* protocol) {
     for (const bool answers_first : {false, true}) {

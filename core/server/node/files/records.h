@@ -27,6 +27,7 @@ enum class RecordKind : uint32_t {
   probe,
   gap,
   outline,     ///< Takes the place of `everything` in a log that continues another one.
+  unknown_outcome,  ///< Says why a request to join is unsettled. Earlier releases take it for a refusal.
 };
 
 struct Record {

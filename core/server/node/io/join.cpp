@@ -7,6 +7,7 @@
 
 #include <chrono>
 
+#include "node/links/join_answer.h"
 #include "replica/codec.h"
 
 namespace paxoscope::native {
@@ -33,13 +34,18 @@ class Question {
         if ((error_ = refused)) return;
         asio::async_write(socket_, asio::buffer(request_), [this](error_code failed, size_t) {
           error_ = failed;
-          if (!failed) read();
+          sent_ = !failed;
+          if (sent_) read();
         });
       });
     });
     context_.run_for(kPatience);
   }
   const FoundRecord& answer() const { return answer_; }
+  /// Returns whether the request may have been carried out although its answer is missing. A TLS alert rules that out.
+  bool is_unanswered() const {
+    return sent_ && answer_.state == FoundRecord::State::unfinished && error_.category() != asio::error::get_ssl_category();
+  }
   std::string error() { return error_ ? socket_.describe(error_) : "it did not answer within 10 seconds"; }
 
  private:
@@ -60,7 +66,8 @@ class Question {
   error_code error_;
   std::string in_ = std::string(64u << 10, '\0');
   size_t left_ = in_.size();
-  FoundRecord answer_;
+  FoundRecord answer_{FoundRecord::State::unfinished, 0, {}};
+  bool sent_ = false;
 };
 
 }  // namespace
@@ -74,9 +81,10 @@ Result<std::string> ask_to_join(const ServerAddress& at, Hello hello, const Tls&
   Question question(std::move(request), hello.seed, tls);
   question.ask(at);
   const FoundRecord& answer = question.answer();
+  const std::string server = "the server at " + text_of(at);
+  if (question.is_unanswered()) return unknown_join_outcome(server, question.error());
   if (answer.state != FoundRecord::State::whole) return fail("--join: cannot reach a server at " + text_of(at) + ": " + question.error());
-  if (answer.record.kind != RecordKind::answer) return fail("the server at " + text_of(at) + " refused to let this server join: " + std::string(answer.record.payload));
-  return std::string(answer.record.payload);
+  return read_join_answer(answer.record, server);
 }
 
 }  // namespace paxoscope::native

@@ -46,7 +46,8 @@ void restore_once(NodeCore& node, std::string_view file_name, Result<std::unique
   if (!saved) return refuse(saved.error().text);
   node.bring_state(std::move(*saved), [refuse, done = std::move(done)](const Ending& ending) {
     if (ending.kind == Ending::Kind::done) return done(RestoreOutcome::restored);
-    refuse(ending.text);
+    if (ending.kind != Ending::Kind::unknown) return refuse(ending.text);
+    refuse(ending.text + ", but the restore may still complete; start this server again with --restore");
   });
 }
 

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "node/links/join_answer.h"
 #include "node/links/outgoing_link.h"
 
 namespace paxoscope::native::sim {
@@ -21,9 +22,7 @@ void JoinCall::on_received(SocketId /*socket*/, std::string_view bytes) {
   const FoundRecord found = find_record(input_, seed_);
   PAXO_ASSERT(found.state != FoundRecord::State::wrong);
   if (found.state == FoundRecord::State::unfinished) return;
-  const std::string payload(found.record.payload);
-  if (found.record.kind == RecordKind::answer) return end(payload);
-  end(fail("the server refused to let this server join: " + payload));
+  end(read_join_answer(found.record, "the server"));
 }
 
 void JoinCall::on_closed(SocketId /*socket*/) {

@@ -117,6 +117,7 @@ void HostMembership::receive_join(const Hello& hello, JoinReply reply) {
   Result<std::string> entry = plan_join(hello, context_.protocol.info(), dialer_);
   if (!entry) return answer(entry);
   auto on_end = [this, hello, reply = std::move(reply), answer](const Ending& ending) {
+    if (ending.kind == Ending::Kind::unknown) return reply(RecordKind::unknown_outcome, ending.text);
     if (ending.kind != Ending::Kind::done) return answer(fail(ending.text));
     // The entry was skipped because of another change, which this server has applied by now.
     if (!ending.text.empty()) return receive_join(hello, reply);

@@ -26,7 +26,8 @@ namespace paxoscope::native {
 class HostMembership {
  public:
   using Done = NodeCore::Done;
-  /// Sends the one record that answers a request to join: an `answer` or a `refusal`.
+  /// Sends the one record that answers a request to join: an `answer`, a `refusal` or an
+  /// `unknown_outcome`.
   using JoinReply = std::function<void(RecordKind kind, std::string_view payload)>;
 
   HostMembership(HostContext& context, const HostLimits& limits, LocalReplica& replica, const Roster& roster,
