@@ -16,7 +16,7 @@ inline constexpr size_t kMaxLineBytes = size_t{64} << 20U;  ///< A restart may r
 /// The largest time that a trace may contain. Sums of a few hundred of them do not overflow.
 inline constexpr int64_t kMaxTraceTimeUs = int64_t{1} << 53U;
 inline constexpr uint64_t kMaxTraceIndex = 1'000'000'000'000;
-/// A message's fields and entries, and a violation's remarks: further ones are ignored.
+/// A message's fields and entries, and a violation's remarks and rows of states: further ones are ignored.
 inline constexpr size_t kMaxMessageParts = 64;
 inline constexpr size_t kMaxDetailItems = 64;     ///< Configurations, fetched pieces, replies or marks.
 inline constexpr size_t kMaxServerNameBytes = 4;  ///< A name must fit into a server's badge.

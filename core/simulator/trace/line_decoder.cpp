@@ -319,6 +319,13 @@ std::unique_ptr<FailureReport> LineDecoder::decode_failure(const JsonValue& json
                                      flag(remark["offending"])};
     if (failure->remarks.size() < kMaxMessageParts) failure->remarks.push_back(read);
   }
+  for (const JsonValue& row : list(json["states"])) {
+    if (failure->states.size() == kMaxMessageParts) break;
+    std::array<TextId, 3>& cells = failure->states.emplace_back();
+    size_t column = 0;
+    for (const JsonValue& cell : list(row))
+      if (column < cells.size()) cells[column++] = display_text(cell);
+  }
   return failure;
 }
 

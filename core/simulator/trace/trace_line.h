@@ -2,6 +2,7 @@
 // web/docs/traces.md describes the fields.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <iterator>
 #include <memory>
@@ -184,6 +185,8 @@ struct FailureReport {
   FailureType type = FailureType::violation;
   TextId check_name = 0, rule = 0, advice = 0, location = 0, stack = 0, lesson = 0, switch_id = 0;
   std::vector<Remark> remarks = {};
+  /// A table of two states. Each row has a name and its two values, and the first row has the headings.
+  std::vector<std::array<TextId, 3>> states = {};
   bool operator==(const FailureReport&) const = default;
 };
 

@@ -269,7 +269,7 @@ Result<void> TraceReader::take_native(const JsonValue& json, std::vector<TracePa
     if (details.shadow_log) total_entries_ += details.shadow_log->marks.size();
   }
   if (line->message) total_entries_ += line->message->entries.size() + line->message->fields.size();
-  if (line->failure) total_entries_ += line->failure->remarks.size();
+  if (line->failure) total_entries_ += line->failure->remarks.size() + line->failure->states.size();
   line->file = file();
   line->file_line = file_line_;
   parts.back().lines.push_back(std::move(*line));

@@ -216,6 +216,9 @@ void write_failure(const TraceLine& event, MemberList& out) {
   };
   if (!failure.remarks.empty())
     out.json("remarks", concat("[", joined_json(failure.remarks, remark_json), "]"));
+  const auto cell_json = [&out](TextId cell) { return json_string_literal(out.texts().raw(cell)); };
+  const auto row_json = [&](const auto& row) { return concat("[", joined_json(row, cell_json), "]"); };
+  if (!failure.states.empty()) out.json("states", concat("[", joined_json(failure.states, row_json), "]"));
   out.text_if_set("location", failure.location);
   out.text_if_set("stack", failure.stack);
   out.text_if_set("lesson", failure.lesson);

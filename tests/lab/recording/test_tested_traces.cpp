@@ -99,21 +99,24 @@ TEST_CASE("tested traces: a malformed key is an error if it decides what is chec
 }
 
 TEST_CASE("tested traces: a program's text is spelled out and bounded") {
-  std::string fields, entries, remarks, stack, story;
+  std::string fields, entries, remarks, states, stack, story;
   for (int i = 0; i < 100; ++i) {
     fields += concat(i == 0 ? "" : ",", "'f", i, "':'\\u0007'");
     entries += concat(i == 0 ? "" : ",", i);
     remarks += concat(i == 0 ? "" : ",", "{'field':'f", i, "'}");
+    states += i == 0 ? "[1,2,3,4]" : ",[]";
     stack += "line\\n";
     story += jsonl({concat("{'k':'story','title':'part ", i, "'}")});
   }
-  const auto recording = open_traces(
-      {jsonl({"{'trace':1,'test':{'replay':'a\\nb'}}",
-              "{'s':1,'k':'print','text':'\\u001b[2J\\ta\\r\\n\\u0000é\\u0085\\ud800'}",
-              concat("{'s':1,'k':'print','text':'", std::string(999, 'x'), "éé'}"),
-              concat("{'s':1,'k':'send','to':2,'m':1,'first':1000000000000,'fields':{", fields,
-                     "},'entries':[", entries, "]}")}) +
-       story + jsonl({concat("{'k':'violation','m':1,'remarks':[", remarks, "],'stack':'", stack, "'}")})});
+  const auto recording =
+      open_traces({jsonl({"{'trace':1,'test':{'replay':'a\\nb'}}",
+                          "{'s':1,'k':'print','text':'\\u001b[2J\\ta\\r\\n\\u0000é\\u0085\\ud800'}",
+                          concat("{'s':1,'k':'print','text':'", std::string(999, 'x'), "éé'}"),
+                          concat("{'s':1,'k':'send','to':2,'m':1,'first':1000000000000,'fields':{", fields,
+                                 "},'entries':[", entries, "]}")}) +
+                   story +
+                   jsonl({concat("{'k':'violation','m':1,'remarks':[", remarks, "],'states':[", states,
+                                 "],'stack':'", stack, "'}")})});
   CHECK(recording->print_text(recording->prints()[0]).starts_with("\\x1b[2J  a\\x0d\\x0a\\x00é \uFFFD"));
   CHECK(recording->print_text(recording->prints()[1]) == std::string(999, 'x') + "…");
   const TestedRun& test = *recording->tested_run();
@@ -122,6 +125,7 @@ TEST_CASE("tested traces: a program's text is spelled out and bounded") {
   CHECK(contents.fields.front().value.text == "\\x07");
   CHECK(contents.entries.size() == traces::kMaxMessageParts);
   CHECK(test.remarks.size() == traces::kMaxMessageParts);
+  CHECK(test.states.size() == traces::kMaxMessageParts);
   CHECK(test.stack.size() == 64);
   CHECK(test.replay_command == "a\\x0ab");
   REQUIRE(test.story.size() == traces::kMaxStoryEvents);

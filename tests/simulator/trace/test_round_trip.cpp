@@ -147,7 +147,8 @@ std::vector<TraceLine> examples(TextPool& texts) {
                                                       awkward,
                                                       texts.intern("lesson"),
                                                       texts.intern("R3.conflict"),
-                                                      {{twelve, awkward, true}, {awkward, twelve, false}}});
+                                                      {{twelve, awkward, true}, {awkward, twelve, false}},
+                                                      {{0, twelve, awkward}, {awkward, 0, twelve}}});
   }
 
   TimeUs time_us = -3;

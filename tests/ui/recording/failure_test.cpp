@@ -60,6 +60,18 @@ TEST_CASE("failure: the lab opens at the violation, with the verdict, the remove
   CHECK(shown.find("Failed check: acknowledged entries stay") != nullptr);
 }
 
+TEST_CASE("failure: the lab opens with the verdict's two states side by side") {
+  const std::string text = replaced(source_text(kLateAppend), R"("k":"violation",)",
+                                    R"("k":"violation","states":[["","Original","Copy"],["tickets","256",0],)"
+                                    R"(["seat 4","Ada","Ada","ignored"],["short"]],)");
+  for (const int width : {1440, 390}) {
+    ShownTest shown(text, width);
+    CHECK(shown.value("tickets") == "Original: 256; Copy: 0");
+    CHECK(shown.value("seat 4") == "Original: Ada; Copy: Ada");
+  }
+  CHECK(!ShownTest(source_text(kLateAppend)).says("The two states"));
+}
+
 TEST_CASE("failure: the story is followed by its cards, its numbers on the timeline, and N and P") {
   ShownTest shown(source_text(kLateAppend));
   click_item(shown, "Step 2: S1 acknowledges entries 7–9");

@@ -69,6 +69,30 @@ void draw_failure_code(ScrollColumn& column, std::string_view label, std::span<c
   column.describe(label, spoken, block);
 }
 
+/// Draws the two states side by side, and highlights the rows that differ.
+void draw_failure_states(ScrollColumn& column, const TestedRun& test) {
+  if (test.states.empty()) return;
+  column.heading("The two states");
+  const auto& headings = test.states.front();
+  const float width = std::floor(column.width() / 3);
+  for (const auto& row : test.states) {
+    const bool is_heading = &row == &headings, differs = !is_heading && row[1] != row[2];
+    std::vector<std::string_view> cells[3];
+    size_t lines = 0;
+    for (size_t i = 0; i < 3; ++i) {
+      cells[i] = verbatim_lines(row[i], verbatim_columns(width - px(12)));
+      lines = std::max(lines, cells[i].size());
+    }
+    const Rect rect = column.row(px(kVerbatimLine) * static_cast<float>(lines) + px(6));
+    rounded_rect(canvas(), rect, 0, differs ? mix(ink.bg0, ink.danger, 0.16f) : ink.bg0, 0, 0);
+    for (size_t i = 0; i < 3; ++i)
+      draw_verbatim({rect.min.x + px(6) + width * static_cast<float>(i), rect.min.y + px(3)}, cells[i],
+                    is_heading || i == 0 ? ink.text2 : ink.text);
+    if (!is_heading)
+      column.describe(row[0], concat(headings[1], ": ", row[1], "; ", headings[2], ": ", row[2]), rect);
+  }
+}
+
 /// A phone's top bar has no room for the verdict or its buttons.
 void draw_failure_verdict(Context& context, ScrollColumn& column, const TestedRun& test) {
   const float size = phone() ? 16 : 14;
@@ -167,6 +191,7 @@ void draw_failure_column(Context& context, const Rect& area, const TestedRun& te
   ScrollColumn column(context, "failure", area, {.top = 4, .above_heading = 7, .below_heading = 5});
   if (phone() || !TestViewOptions::of(context.memory).verdict_in_bar)
     draw_failure_verdict(context, column, test);
+  draw_failure_states(column, test);
   draw_failure_story(context, column, test);
   draw_failure_section(column, "Where to look", test.advice);
   if (!test.stack.empty()) {

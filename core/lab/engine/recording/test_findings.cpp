@@ -79,6 +79,8 @@ void TestFindings::add_failure(const TraceLine& line, uint64_t message) {
   run_.message = message;
   for (const FailureReport::Remark& remark : failure.remarks)
     run_.remarks.push_back({texts_.shown(remark.field), texts_.shown(remark.text), remark.offending});
+  for (const auto& row : failure.states)
+    run_.states.push_back({texts_.shown(row[0]), texts_.shown(row[1]), texts_.shown(row[2])});
 }
 
 }  // namespace paxoscope::traces

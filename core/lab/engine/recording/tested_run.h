@@ -2,6 +2,7 @@
 // printed. Every string is one line of valid UTF-8.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -41,6 +42,7 @@ struct TestedRun {
   ServerId server = 0;                 ///< The server at fault, or 0.
   uint64_t message = 0;                ///< The offending message, or 0.
   std::vector<MessageRemark> remarks = {};
+  std::vector<std::array<std::string, 3>> states = {};  ///< As in traces::FailureReport.
 
   [[nodiscard]] bool passed() const { return outcome == Outcome::passed; }
   /// Returns the part of the story at `number`, or null.

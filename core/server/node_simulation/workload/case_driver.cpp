@@ -26,6 +26,8 @@ std::string verdict_line(const CaseResult& result) {
     line.failure->check_name = texts.intern(check.name);
     line.failure->rule = texts.intern(check.rule);
     line.failure->advice = texts.intern(failure->advice);
+    for (const auto& [name, one, other] : failure->states)
+      line.failure->states.push_back({texts.intern(name), texts.intern(one), texts.intern(other)});
     if (failure->check == Check::progress) line.failure->type = traces::FailureType::stall;
     if (failure->check == Check::assertion) line.failure->type = traces::FailureType::crash;
   }

@@ -1,6 +1,7 @@
 // The checks of a simulated cluster of servers, and what a run reports when one of them fails.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <iterator>
 #include <string>
@@ -74,6 +75,7 @@ struct Failure {
   ServerId server = 0;                    ///< The server at which it showed, if there is one.
   std::vector<uint32_t> operations = {};  ///< The numbers of the client operations that prove it.
   std::string advice = {};                ///< Where to look for the bug.
+  std::vector<std::array<std::string, 3>> states = {};  ///< As in traces::FailureReport.
 };
 
 }  // namespace paxoscope::native::sim::workload
