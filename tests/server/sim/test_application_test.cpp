@@ -326,11 +326,14 @@ TEST_SUITE("test_state_machine") {
     const std::string recording = read_file(omitted.recording);
     CHECK(recording.find(R"("fields":{"App: total":"10"})") != std::string::npos);
     CHECK(recording.find(R"("fields":{"Copy: total":"0"})") != std::string::npos);
+    CHECK(recording.find(R"("states":[["","Original","Restored copy"],["total","5","0"],)"
+                         R"(["same","1","1"]])") != std::string::npos);
 #ifdef __linux__
     const TestOutcome clocked = test_tally(true);
     INFO(clocked.report);
     CHECK(clocked.check == "agreement");
     CHECK(clocked.report.find("” at server ") != std::string::npos);
+    CHECK(read_file(clocked.recording).find(R"("states":[["","At server )") != std::string::npos);
     CHECK(clocked.report.find("Look for a clock") != std::string::npos);
 #endif
   }
@@ -338,11 +341,13 @@ TEST_SUITE("test_state_machine") {
   TEST_CASE("a difference names missing rows, the place in a long value and the number of further rows") {
     StateDescription one = {{"a", std::string(200, 'x') + "1"}}, other = {{"a", std::string(200, 'x') + "2"}};
     for (const char* name : {"b", "c", "d", "e", "f", "g", "h"}) one[name] = "";
-    const std::vector<std::string> lines = simulation::state_difference({"here", one}, {"there", other});
+    const simulation::StatePair states{{"here", {.rows = one}}, {"there", {.rows = other}}};
+    const std::vector<std::string> lines = simulation::state_difference(states);
     REQUIRE(lines.size() == 7);
     CHECK(lines[0].ends_with("xx2” there."));
     CHECK(lines[1] == "“b” is “” here, but missing there.");
     CHECK(lines[6] == "2 more rows differ.");
+    CHECK(simulation::state_table(states).at(2) == std::array<std::string, 3>{"b", "", "(missing)"});
   }
 
   TEST_CASE("the restore that is to blame is a step of the failure's story, named as in the report") {

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "base/text.h"
-#include "node_simulation/workload/case_driver.h"
 #include "testing/simulation/checked_machine.h"
 #include "testing/simulation/state_rows.h"
 #include "trace/events.h"
@@ -40,8 +39,8 @@ class ApplicationPlayer final : public sim::Application {
     run.coverage.add(ledger_);
     if (failed_.entry && ledger_.at(failed_.index) == nullptr)
       run.applied.emplace_back(failed_.index, *failed_.entry);
-    run.difference = difference_;
-    if (trace_) run.trace = driver_.trace(with_difference(run.result), "your state machine", trace_->replay);
+    run.states = states_;
+    if (trace_) run.trace = trace_with_states(driver_, run.result, states_, trace_->replay);
     return run;
   }
 
@@ -87,7 +86,7 @@ class ApplicationPlayer final : public sim::Application {
     if (testbed_.failure()) return;
     failed_.index = finding.index;
     failed_.restore = finding.restore;
-    difference_ = finding.difference;
+    states_ = finding.states;
     if (const AppliedEntry* applied = ledger_.at(finding.index)) failed_.entry = applied->entry;
     testbed_.fail(
         {.check = finding.check, .text = finding.text, .at_us = testbed_.now(), .advice = finding.advice});
@@ -119,13 +118,6 @@ class ApplicationPlayer final : public sim::Application {
       starting_steps_->push_back(std::move(step));
     else
       testbed_.cluster.trace_step(step);
-  }
-
-  [[nodiscard]] sim::workload::CaseResult with_difference(sim::workload::CaseResult result) const {
-    std::string advice;
-    for (const std::string& sentence : difference_) advice += sentence + " ";
-    if (result.failure) result.failure->advice.insert(0, advice);
-    return result;
   }
 
   void schedule_requests() {
@@ -166,7 +158,7 @@ class ApplicationPlayer final : public sim::Application {
   sim::workload::CaseDriver driver_;
   sim::workload::Testbed& testbed_ = driver_.testbed;
   FailedEntry failed_;
-  std::vector<std::string> difference_;
+  StatePair states_;
   std::optional<Finding> postponed_;
   StateRows rows_;
   /// Set while a server starts. Its steps wait here until the trace has its start.
@@ -181,6 +173,17 @@ bool concerns_application(Action task) {
 }
 
 }  // namespace
+
+std::string trace_with_states(const sim::workload::CaseDriver& driver, sim::workload::CaseResult result,
+                              const StatePair& states, const std::string& replay) {
+  if (result.failure) {
+    std::string difference;
+    for (const std::string& sentence : state_difference(states)) difference += sentence + " ";
+    result.failure->advice.insert(0, difference);
+    result.failure->states = state_table(states);
+  }
+  return driver.trace(result, "your state machine", replay);
+}
 
 ServerCase draw_application_case(const Protocol<Payload>& protocol, uint64_t seed) {
   ServerCase drawn = sim::workload::draw_server_case(protocol, seed);

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "node_simulation/workload/case_player.h"
+#include "node_simulation/workload/case_driver.h"
 #include "testing/simulation/ledger.h"
 #include "testing/simulation/test_coverage.h"
 
@@ -31,8 +31,13 @@ struct ApplicationRun {
   std::vector<std::pair<LogIndex, EntryNumber>> applied = {};  ///< Ascending.
   std::string trace = {};
   TestCoverage coverage = {};
-  std::vector<std::string> difference = {};  ///< As in Finding.
+  StatePair states = {};  ///< As in Finding.
 };
+
+/// Returns the trace of a run that has ended with `result`. The verdict shows `states`.
+std::string trace_with_states(const native::sim::workload::CaseDriver& driver,
+                              native::sim::workload::CaseResult result, const StatePair& states,
+                              const std::string& replay);
 
 struct TraceRequest {
   FailedEntry story;   ///< The way of this entry is marked as the failure's story.

@@ -88,9 +88,12 @@ std::optional<Finding> CheckedMachine::apply_checked(LogIndex index, AppliedEntr
                    "The parts that snapshot() returns must not refer to state that apply() changes."};
   Result<ObservedState> after = instance_.observe();
   if (!after) return Finding{Check::snapshot, index, concat("after ", moment(), ", ", after.error().text)};
-  applied.state = state_ = std::move(*after);
+  applied.state = *after;
+  ObservedState before = std::exchange(state_, std::move(*after));
   if (std::optional<Finding> finding = ledger_.add(index, applied)) return finding;
-  return check_invariant("after " + moment());
+  std::optional<Finding> finding = check_invariant("after " + moment());
+  if (finding) finding->states = {{"before the entry", std::move(before)}, {"after it", state_}};
+  return finding;
 }
 
 std::optional<Finding> CheckedMachine::check_invariant(const std::string& moment) const {
@@ -143,7 +146,7 @@ std::optional<Finding> CheckedMachine::restore_checked(const SavedState& snapsho
                   concat(server, " ", moment, ", ",
                          again ? "the state was not the one that had been saved" : again.error().text),
                   kSnapshotAdvice};
-  if (again) finding.difference = state_difference({"in the original", saved.rows}, {server, state_.rows});
+  if (again) finding.states = {{"in the original", saved}, {server, state_}};
   return finding;
 }
 

@@ -55,8 +55,11 @@ std::optional<Finding> Ledger::compare(LogIndex index, const AppliedEntry& first
                                ? concat(one, " and ", other, " have different states after ", describe(index))
                                : concat(one, " answered ", in_quotes(first.answer), " to ", describe(index),
                                         ", but ", other, " answered ", in_quotes(later.answer));
-  Finding finding{Check::agreement, index, text, kDeterminismAdvice,
-                  state_difference({"at " + one, first.state.rows}, {"at " + other, later.state.rows})};
+  Finding finding{Check::agreement,
+                  index,
+                  text,
+                  kDeterminismAdvice,
+                  {first.located("at " + one), later.located("at " + other)}};
   const AppliedEntry& restored = later.restored != 0 ? later : first;
   if (restored.restored == 0 || check_determinism(index)) return finding;
   finding.check = Check::snapshot;
@@ -84,11 +87,11 @@ std::optional<Finding> Ledger::check_determinism(LogIndex last) {
       if (second.answer == first.answer && is_same_state(first.state, second.state) &&
           instance.equals(instances.front()) != false)
         continue;
-      return Finding{
-          Check::determinism, index,
-          concat("a second state machine got the same entries, and differed at ", describe(index)),
-          kDeterminismAdvice,
-          state_difference({"in the first", first.state.rows}, {"in the second", second.state.rows})};
+      return Finding{Check::determinism,
+                     index,
+                     concat("a second state machine got the same entries, and differed at ", describe(index)),
+                     kDeterminismAdvice,
+                     {first.located("in the first"), second.located("in the second")}};
     }
   }
   return {};

@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "node_simulation/workload/failure.h"
@@ -28,6 +29,8 @@ struct AppliedEntry {
   LogIndex restored = 0;
   std::string answer = {};
   ObservedState state = {};  ///< After the entry.
+
+  [[nodiscard]] LocatedState located(std::string where) const { return {std::move(where), state, answer}; }
 };
 
 /// A server's restore of the snapshot whose last entry is at `index`.
@@ -42,8 +45,8 @@ struct Finding {
   LogIndex index = 0;
   std::string text = {};  ///< It begins in lower case, and has no full stop.
   std::string advice = {};
-  std::vector<std::string> difference = {};  ///< From state_difference().
-  Restore restore = {};                      ///< The restore that is to blame, if a server's is.
+  StatePair states = {};
+  Restore restore = {};  ///< The restore that is to blame, if a server's is.
   /// Set if the test's own restored copy is: the rows in which it differs from the original.
   std::optional<StateDescription> copy = {};
 };

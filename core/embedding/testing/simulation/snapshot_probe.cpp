@@ -11,10 +11,11 @@ bool has_state(const Ledger& ledger, MachineInstance& instance, const ObservedSt
 }
 
 Finding about_copy(LogIndex index, const std::string& text, const char* advice, const ObservedState& original,
-                   const MachineInstance& copy) {
+                   MachineInstance& copy) {
   Finding finding{Check::snapshot, index, text, advice};
   StateDescription rows = copy.describe().value_or(StateDescription());
-  finding.difference = state_difference({"in the original", original.rows}, {"in the restored copy", rows});
+  finding.states = {{"in the original", original},
+                    {"in the restored copy", {copy.save().value_or(SavedState()), rows}}};
   for (const auto& [name, value] : original.rows)
     if (const auto [row, is_missing] = rows.emplace(name, "(missing)"); !is_missing && row->second == value)
       rows.erase(row);
@@ -44,9 +45,13 @@ std::optional<Finding> compare_after_restore(Ledger& ledger, LogIndex index, con
     return differs(before, "it violated the invariant: " + broken);
   const Result<std::string> answer = copy.apply(index, ledger.entry(applied.entry).bytes);
   if (!answer) return differs(before, answer.error().text);
-  if (*answer != applied.answer)
-    return differs(applied.state,
-                   concat("it answered ", in_quotes(*answer), " instead of ", in_quotes(applied.answer)));
+  if (*answer != applied.answer) {
+    Finding finding = differs(
+        applied.state, concat("it answered ", in_quotes(*answer), " instead of ", in_quotes(applied.answer)));
+    finding.states.one.answer = applied.answer;
+    finding.states.other.answer = *answer;
+    return finding;
+  }
   if (copy.equals(original) == false || !has_state(ledger, copy, applied.state))
     return differs(applied.state, "that entry left it in a different state");
   return {};
@@ -80,7 +85,7 @@ std::optional<Finding> probe_snapshots(Ledger& ledger, LogIndex index, const Obs
   return Finding{
       Check::determinism, index,
       concat("two state machines restored the same snapshot, and differed at ", ledger.describe(index)),
-      kDeterminismAdvice, finding->difference};
+      kDeterminismAdvice, finding->states};
 }
 
 }  // namespace paxoscope::simulation

@@ -1,11 +1,14 @@
 #include "testing/simulation/state_difference.h"
 
 #include <algorithm>
-#include <set>
+#include <map>
+#include <span>
 
+#include "base/hex.h"
 #include "base/quantity.h"
 #include "base/text.h"
 #include "trace/text_pool.h"
+#include "view/describe_text.h"
 
 namespace paxoscope::simulation {
 namespace {
@@ -21,6 +24,52 @@ size_t common_beginning(const std::string& one, const std::string& other) {
   return same;
 }
 
+/// A row's name and its two values.
+struct RowPair {
+  std::string name;
+  std::optional<std::string> one, other;
+};
+
+/// Pairs the rows by name, and omits the common beginning of long values that differ.
+std::vector<RowPair> pair_rows(const StatePair& states) {
+  std::map<std::string, RowPair> by_name;
+  for (const auto& [name, value] : states.one.state.rows) by_name[name].one = value;
+  for (const auto& [name, value] : states.other.state.rows) by_name[name].other = value;
+  std::vector<RowPair> rows;
+  for (auto& [name, row] : by_name) {
+    const size_t omitted =
+        row.one && row.other && row.one != row.other ? common_beginning(*row.one, *row.other) : 0;
+    if (omitted != 0)
+      for (std::string* value : {&*row.one, &*row.other}) value->replace(0, omitted, "…");
+    rows.push_back({name, std::move(row.one), std::move(row.other)});
+  }
+  return rows;
+}
+
+/// Returns a few bytes of both snapshots in hexadecimal, from shortly before their first difference.
+RowPair pair_snapshots(const StatePair& states) {
+  constexpr size_t kShownBytes = 16, kContextBytes = 4;
+  std::string one, other;
+  for (const std::string& part : states.one.state.snapshot) one += part;
+  for (const std::string& part : states.other.state.snapshot) other += part;
+  const size_t same =
+      one == other ? 0 : static_cast<size_t>(std::ranges::mismatch(one, other).in1 - one.begin());
+  const size_t first = same - std::min(same, kContextBytes);
+  const auto shown = [first](const std::string& bytes) {
+    std::string text = first != 0 ? "…" : "";
+    for (const char byte : bytes.substr(first, kShownBytes))
+      append_item(text, " ", to_hex(static_cast<uint8_t>(byte), 2));
+    return bytes.size() > first + kShownBytes ? text + " …" : text;
+  };
+  return {"(snapshot)", shown(one), shown(other)};
+}
+
+/// A phone's column is too narrow for "In the restored copy".
+std::string heading(const LocatedState& state) {
+  constexpr std::string_view kOmitted = "in the ";
+  return capital(state.where.substr(state.where.starts_with(kOmitted) ? kOmitted.size() : 0));
+}
+
 }  // namespace
 
 std::string in_quotes(std::string_view text) {
@@ -28,30 +77,37 @@ std::string in_quotes(std::string_view text) {
   return concat("“", texts.shown(texts.intern(text)), "”");
 }
 
-std::vector<std::string> state_difference(const LocatedState& one, const LocatedState& other) {
+std::vector<std::string> state_difference(const StatePair& states) {
   constexpr size_t kMaxListed = 6;
-  std::set<std::string> names;
-  for (const StateDescription* rows : {&one.rows, &other.rows})
-    for (const auto& row : *rows) names.insert(row.first);
-
+  const auto shown = [](const std::optional<std::string>& value, const LocatedState& state) {
+    return concat(value ? in_quotes(*value) : "missing", " ", state.where);
+  };
   std::vector<std::string> sentences;
   size_t differing = 0;
-  for (const std::string& name : names) {
-    const auto left = one.rows.find(name), right = other.rows.find(name);
-    const bool has_both = left != one.rows.end() && right != other.rows.end();
-    if ((has_both && left->second == right->second) || ++differing > kMaxListed) continue;
-    const size_t omitted = has_both ? common_beginning(left->second, right->second) : 0;
-    const auto shown = [&](const LocatedState& state, StateDescription::const_iterator row) {
-      if (row == state.rows.end()) return "missing " + state.where;
-      return concat(in_quotes(concat(omitted != 0 ? "…" : "", row->second.substr(omitted))), " ",
-                    state.where);
-    };
-    sentences.push_back(
-        concat(in_quotes(name), " is ", shown(one, left), ", but ", shown(other, right), "."));
-  }
+  for (const RowPair& row : pair_rows(states))
+    if (row.one != row.other && ++differing <= kMaxListed)
+      sentences.push_back(concat(in_quotes(row.name), " is ", shown(row.one, states.one), ", but ",
+                                 shown(row.other, states.other), "."));
   if (differing > kMaxListed)
     sentences.push_back(quantity(differing - kMaxListed, "more row differs", "more rows differ") + ".");
   return sentences;
+}
+
+std::vector<std::array<std::string, 3>> state_table(const StatePair& states) {
+  constexpr size_t kMaxRows = 12;  // The failure's story is below the table.
+  if (states.one.where.empty()) return {};
+  std::vector<RowPair> rows = pair_rows(states);
+  std::ranges::stable_partition(rows, [](const RowPair& row) { return row.one != row.other; });
+  if (rows.empty() || rows.front().one == rows.front().other)
+    rows.insert(rows.begin(), pair_snapshots(states));
+  if (states.one.answer && states.other.answer && states.one.answer != states.other.answer)
+    rows.insert(rows.begin(), {"(answer)", states.one.answer, states.other.answer});
+
+  std::vector<std::array<std::string, 3>> table = {{"", heading(states.one), heading(states.other)}};
+  for (const RowPair& row : std::span(rows).first(std::min(rows.size(), kMaxRows)))
+    table.push_back({row.name, row.one.value_or("(missing)"), row.other.value_or("(missing)")});
+  if (rows.size() > kMaxRows) table.push_back({quantity(rows.size() - kMaxRows, "more row"), "…", "…"});
+  return table;
 }
 
 }  // namespace paxoscope::simulation

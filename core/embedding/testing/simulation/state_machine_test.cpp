@@ -116,7 +116,8 @@ class SeedTest {
     TestOutcome outcome{check.id, "", case_.seed, run.failed.index};
     std::string& report = outcome.report;
     std::string difference;
-    for (const std::string& sentence : run.difference) difference += concat("  ", sentence, "\n");
+    for (const std::string& sentence : state_difference(run.states))
+      difference += concat("  ", sentence, "\n");
     report = concat("Seed ", case_.seed, " (", case_.protocol->info().name, ") failed the check '", check.id,
                     "': ", plain_line(failure.text), ".\n", difference, failure.advice,
                     failure.advice.empty() ? "" : "\n",
