@@ -62,7 +62,7 @@ Result<std::string> CheckedMachine::try_apply(LogIndex index, const std::string_
   if (!entry) return store_.try_apply(index, proposal);
   PAXO_ASSERT(proposal == encode_proposal(ledger_, *entry));
   const bool is_first = ledger_.at(index) == nullptr;
-  AppliedEntry applied{server_, *entry, std::exchange(applied_, index), restored_, "", state_};
+  AppliedEntry applied{server_, *entry, std::exchange(applied_, index), restored_, "", state_, overwritten_};
   const ObservedState before = state_;
   std::optional<Finding> finding = apply_checked(index, applied);
   if (!finding && is_first && restored_ == 0) finding = probe_snapshots(ledger_, index, before, instance_);
@@ -119,6 +119,7 @@ Result<void> CheckedMachine::restore(Parts& parts) {
   // An injected disk fault can cut the parts short. The node then stops.
   if (!header || parts.broke_off()) return fail("it is incomplete");
 
+  overwritten_ = applied_;
   applied_ = restored_ = header->applied;
   std::optional<Finding> finding = restore_checked(state);
   const Restore restore{server_, restored_};

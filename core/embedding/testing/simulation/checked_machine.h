@@ -48,9 +48,9 @@ class CheckedMachine final : public NodeCore::Machine {
   Ledger& ledger_;
   Listener listener_;
   MachineInstance instance_;
-  ObservedState state_;    ///< The instance's state after `applied_`.
-  LogIndex applied_ = 0;   ///< The index of the user's last entry.
-  LogIndex restored_ = 0;  ///< As in AppliedEntry.
+  ObservedState state_;                      ///< The instance's state after `applied_`.
+  LogIndex applied_ = 0;                     ///< The index of the user's last entry.
+  LogIndex restored_ = 0, overwritten_ = 0;  ///< As in AppliedEntry.
 };
 
 }  // namespace paxoscope::simulation

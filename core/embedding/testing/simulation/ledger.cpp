@@ -60,39 +60,60 @@ std::optional<Finding> Ledger::compare(LogIndex index, const AppliedEntry& first
                   text,
                   kDeterminismAdvice,
                   {first.located("at " + one), later.located("at " + other)}};
-  const AppliedEntry& restored = later.restored != 0 ? later : first;
-  if (restored.restored == 0 || check_determinism(index)) return finding;
-  finding.check = Check::snapshot;
-  finding.text += concat(". Server ", server_label(restored.server), " had restored ",
-                         describe_snapshot(restored.restored));
-  finding.advice = concat(kSnapshotAdvice, " An unordered container may also have another order after it.");
-  finding.restore = {restored.server, restored.restored};
+  if ((first.restored == 0 && later.restored == 0) || check_determinism(index)) return finding;
+  for (const AppliedEntry* restored : {&later, &first}) {
+    if (restored->restored == 0 || !is_restore_to_blame(index, *restored)) continue;
+    finding.check = Check::snapshot;
+    finding.text += concat(". Server ", server_label(restored->server), " had restored ",
+                           describe_snapshot(restored->restored));
+    finding.advice = concat(kSnapshotAdvice, kHiddenStateAdvice);
+    finding.restore = {restored->server, restored->restored};
+    return finding;
+  }
+  finding.advice += " A snapshot had been restored too, but repeating that made no difference.";
   return finding;
 }
 
-std::optional<Finding> Ledger::check_determinism(LogIndex last) {
+AppliedEntry Ledger::replay(MachineInstance& instance, LogIndex after, LogIndex last) const {
+  AppliedEntry result;
+  for (auto next = applied_.upper_bound(after); next != applied_.end() && next->first <= last; ++next)
+    result.answer = instance.apply(next->first, entry(next->second.entry).bytes).value_or("");
+  result.state = instance.observe().value_or(ObservedState());
+  return result;
+}
+
+bool Ledger::is_restore_to_blame(LogIndex index, const AppliedEntry& restored) {
+  MachineInstance original = new_instance(), copy = new_instance();
+  replay(copy, 0, restored.overwritten);
+  if (!copy.restore(replay(original, 0, restored.restored).state.snapshot)) return true;
+  const AppliedEntry expected = replay(original, restored.restored, index);
+  return !is_same_result(expected, replay(copy, restored.restored, index));
+}
+
+std::optional<Finding> Ledger::check_determinism(LogIndex last, const MachineInstance* original) {
   constexpr size_t kInstances = 5;  // Two could agree by chance.
   std::vector<MachineInstance> instances;
   while (instances.size() < kInstances) instances.push_back(new_instance());
+  LogIndex previous = 0;
   for (const auto& [index, applied] : applied_) {
     if (index > last) break;
-    const auto apply = [&, at = index, number = applied.entry](MachineInstance& instance) {
-      AppliedEntry result{.answer = instance.apply(at, entry(number).bytes).value_or("")};
-      result.state = instance.observe().value_or(ObservedState());
-      return result;
-    };
-    const AppliedEntry first = apply(instances.front());
-    for (MachineInstance& instance : std::span(instances).subspan(1)) {
-      const AppliedEntry second = apply(instance);
-      if (second.answer == first.answer && is_same_state(first.state, second.state) &&
-          instance.equals(instances.front()) != false)
-        continue;
+    const auto differs = [&, at = index](const AppliedEntry& first, const AppliedEntry& second) {
       return Finding{Check::determinism,
-                     index,
-                     concat("a second state machine got the same entries, and differed at ", describe(index)),
+                     at,
+                     concat("a second state machine got the same entries, and differed at ", describe(at)),
                      kDeterminismAdvice,
                      {first.located("in the first"), second.located("in the second")}};
-    }
+    };
+    const AppliedEntry first = replay(instances.front(), previous, index);
+    for (MachineInstance& instance : std::span(instances).subspan(1))
+      if (const AppliedEntry second = replay(instance, previous, index);
+          !is_same_result(first, second) || instance.equals(instances.front()) == false)
+        return differs(first, second);
+    // After a rare random choice, all the new instances agree.
+    if ((applied.restored == 0 && !is_same_result(applied, first)) ||
+        (index == last && original != nullptr && original->equals(instances.front()) == false))
+      return differs(applied, first);
+    previous = index;
   }
   return {};
 }

@@ -29,6 +29,7 @@ struct AppliedEntry {
   LogIndex restored = 0;
   std::string answer = {};
   ObservedState state = {};  ///< After the entry.
+  LogIndex overwritten = 0;  ///< The index of the last entry in the state that the restore replaced.
 
   [[nodiscard]] LocatedState located(std::string where) const { return {std::move(where), state, answer}; }
 };
@@ -66,8 +67,9 @@ class Ledger {
   std::optional<Finding> acknowledge(EntryNumber entry, const std::string& answer);
   std::optional<Finding> refuse(EntryNumber entry);
   /// Applies the entries up to `last` to several new instances, and reports the first entry after which they
-  /// differ. They restore nothing, so a faulty snapshot cannot be the cause.
-  std::optional<Finding> check_determinism(LogIndex last);
+  /// differ from each other, or from what the ledger has. They restore nothing, so a faulty snapshot cannot
+  /// be the cause. `original`, if given, has applied the same entries and has restored nothing either.
+  std::optional<Finding> check_determinism(LogIndex last, const MachineInstance* original = nullptr);
 
   /// Returns null if no entry has been applied at `index`.
   [[nodiscard]] const AppliedEntry* at(LogIndex index) const;
@@ -87,6 +89,14 @@ class Ledger {
 
  private:
   std::optional<Finding> compare(LogIndex index, const AppliedEntry& first, const AppliedEntry& later);
+  /// Returns whether a new instance that repeats the restore of `restored` differs at `index` from one that
+  /// restores nothing.
+  bool is_restore_to_blame(LogIndex index, const AppliedEntry& restored);
+  /// Applies the entries after `after` and up to `last`, and returns the last answer and the state.
+  AppliedEntry replay(MachineInstance& instance, LogIndex after, LogIndex last) const;
+  [[nodiscard]] bool is_same_result(const AppliedEntry& one, const AppliedEntry& other) const {
+    return one.answer == other.answer && is_same_state(one.state, other.state);
+  }
   [[nodiscard]] std::optional<Finding> check_refusal(EntryNumber entry) const;
 
   const detail::TestedApplication& application_;
@@ -102,5 +112,9 @@ inline constexpr char kDeterminismAdvice[] =
     "a global or uninitialized variable, or the order of an unordered container.";
 inline constexpr char kSnapshotAdvice[] =
     "snapshot() must save every member that apply() reads or changes, and restore() must set each of them.";
+/// Follows kSnapshotAdvice if the restored state looked right, and only a later entry showed a difference.
+inline constexpr char kHiddenStateAdvice[] =
+    " If they do, apply() depends on something that a restore changes, such as the order of an unordered "
+    "container or the capacity of a vector.";
 
 }  // namespace paxoscope::simulation

@@ -10,8 +10,8 @@ bool has_state(const Ledger& ledger, MachineInstance& instance, const ObservedSt
   return state && ledger.is_same_state(*state, expected);
 }
 
-Finding about_copy(LogIndex index, const std::string& text, const char* advice, const ObservedState& original,
-                   MachineInstance& copy) {
+Finding about_copy(LogIndex index, const std::string& text, const std::string& advice,
+                   const ObservedState& original, MachineInstance& copy) {
   Finding finding{Check::snapshot, index, text, advice};
   StateDescription rows = copy.describe().value_or(StateDescription());
   finding.states = {{"in the original", original},
@@ -28,11 +28,12 @@ std::optional<Finding> compare_after_restore(Ledger& ledger, LogIndex index, con
                                              const MachineInstance& original) {
   const AppliedEntry& applied = *ledger.at(index);
   MachineInstance copy = ledger.new_instance();
+  std::string advice = kSnapshotAdvice;
   const auto differs = [&](const ObservedState& expected, const std::string& how) {
     return about_copy(index,
                       concat("a state machine was restored from the snapshot before ", ledger.describe(index),
                              ", and ", how),
-                      kSnapshotAdvice, expected, copy);
+                      advice, expected, copy);
   };
   if (const Result<void> restored = copy.restore(before.snapshot); !restored)
     return differs(before, restored.error().text);
@@ -43,6 +44,7 @@ std::optional<Finding> compare_after_restore(Ledger& ledger, LogIndex index, con
   if (restored->rows != before.rows) return differs(before, "its state was different");
   if (const std::string broken = applied.previous != 0 ? copy.check_invariant() : ""; !broken.empty())
     return differs(before, "it violated the invariant: " + broken);
+  advice += kHiddenStateAdvice;
   const Result<std::string> answer = copy.apply(index, ledger.entry(applied.entry).bytes);
   if (!answer) return differs(before, answer.error().text);
   if (*answer != applied.answer) {
@@ -80,7 +82,7 @@ std::optional<Finding> probe_snapshots(Ledger& ledger, LogIndex index, const Obs
                                        const MachineInstance& original) {
   std::optional<Finding> finding = compare_after_restore(ledger, index, before, original);
   if (!finding) return check_restore_replaces_state(ledger, index, before);
-  if (std::optional<Finding> unrepeatable = ledger.check_determinism(index)) return unrepeatable;
+  if (std::optional<Finding> unrepeatable = ledger.check_determinism(index, &original)) return unrepeatable;
   if (compare_after_restore(ledger, index, before, original)) return finding;
   return Finding{
       Check::determinism, index,
