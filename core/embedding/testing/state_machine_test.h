@@ -26,6 +26,9 @@ struct StateMachineTestOptions {
   /// The ID of a protocol with a log. If it is empty, odd seeds run "omnipaxos" and even ones "raft-both".
   std::string protocol = {};
   std::string directory = ".";  ///< A failure's recording is saved here, unless this is empty.
+  /// After the seeds, one state machine applies this many entries, without servers. A counter of 8 bits
+  /// overflows by default, and one of 16 bits needs several hundred thousand. 0 omits this run.
+  uint64_t long_run_entries = 5'000;
 };
 
 /// A state as named rows of text, such as `{{"tickets", "2"}, {"seat 4", "Ada"}}`.
@@ -128,8 +131,8 @@ class TypedMachine final : public TestedMachine {
 
 }  // namespace detail
 
-/// Runs the seeds until one fails. It then shrinks that run, and saves it as a recording. All of the user's
-/// functions run on the calling thread.
+/// Runs the seeds, and then the long run, until one fails. It shrinks that run, and saves it as a recording.
+/// All of the user's functions run on the calling thread.
 template <class Machine>
 [[nodiscard]] TestOutcome test_state_machine(StateMachineTest<Machine> test,
                                              const StateMachineTestOptions& options = {}) {

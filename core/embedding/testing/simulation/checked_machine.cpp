@@ -79,7 +79,7 @@ std::optional<Finding> CheckedMachine::apply_checked(LogIndex index, AppliedEntr
       instance_.save_around(index % 2 == 0, [&] { answer = instance_.apply(index, entry.bytes); });
   if (!answer)
     return Finding{Check::application, index, concat("for ", moment(), ", ", answer.error().text),
-                   "That stops the node. Refuse the entry in is_well_formed(), or answer with an error."};
+                   kFailedApplyAdvice};
   applied.answer = std::move(*answer);
   if (!read_late || !ledger_.is_same_snapshot(*read_late, state_.snapshot))
     return Finding{Check::snapshot, index,

@@ -42,30 +42,32 @@ std::optional<Finding> Ledger::add(LogIndex index, AppliedEntry applied) {
 }
 
 std::optional<Finding> Ledger::compare(LogIndex index, const AppliedEntry& first, const AppliedEntry& later) {
-  const std::string one = "server " + server_label(first.server);
-  const std::string other =
-      later.server == first.server ? "its restarted process" : "server " + server_label(later.server);
+  if (first.entry == later.entry && is_same_result(first, later)) return {};
+  const bool has_servers = first.server != 0;
+  const std::string one = has_servers ? "server " + server_label(first.server) : "the original";
+  const std::string other = !has_servers                   ? "the restored copy"
+                            : later.server == first.server ? "its restarted process"
+                                                           : "server " + server_label(later.server);
+  const char* where = has_servers ? "at " : "in ";
   if (first.entry != later.entry)
     return Finding{Check::agreement, index,
                    concat(one, " applied ", describe(index), ", but ", other, " applied ",
                           in_quotes(entry(later.entry).label), " there")};
-  const bool has_same_answer = first.answer == later.answer;
-  if (has_same_answer && is_same_state(first.state, later.state)) return {};
-  const std::string text = has_same_answer
+  const std::string text = first.answer == later.answer
                                ? concat(one, " and ", other, " have different states after ", describe(index))
                                : concat(one, " answered ", in_quotes(first.answer), " to ", describe(index),
                                         ", but ", other, " answered ", in_quotes(later.answer));
-  Finding finding{Check::agreement,
+  Finding finding{has_servers ? Check::agreement : Check::determinism,
                   index,
                   text,
                   kDeterminismAdvice,
-                  {first.located("at " + one), later.located("at " + other)}};
+                  {first.located(where + one), later.located(where + other)}};
   if ((first.restored == 0 && later.restored == 0) || check_determinism(index)) return finding;
   for (const AppliedEntry* restored : {&later, &first}) {
     if (restored->restored == 0 || !is_restore_to_blame(index, *restored)) continue;
     finding.check = Check::snapshot;
-    finding.text += concat(". Server ", server_label(restored->server), " had restored ",
-                           describe_snapshot(restored->restored));
+    finding.text += concat(has_servers ? ". Server " + server_label(restored->server) : ". The copy",
+                           " had restored ", describe_snapshot(restored->restored));
     finding.advice = concat(kSnapshotAdvice, kHiddenStateAdvice);
     finding.restore = {restored->server, restored->restored};
     return finding;
@@ -78,7 +80,8 @@ AppliedEntry Ledger::replay(MachineInstance& instance, LogIndex after, LogIndex 
   AppliedEntry result;
   for (auto next = applied_.upper_bound(after); next != applied_.end() && next->first <= last; ++next)
     result.answer = instance.apply(next->first, entry(next->second.entry).bytes).value_or("");
-  result.state = instance.observe().value_or(ObservedState());
+  if (at(last) != nullptr && at(last)->is_observed)
+    result.state = instance.observe().value_or(ObservedState());
   return result;
 }
 
@@ -107,7 +110,8 @@ std::optional<Finding> Ledger::check_determinism(LogIndex last, const MachineIns
     const AppliedEntry first = replay(instances.front(), previous, index);
     for (MachineInstance& instance : std::span(instances).subspan(1))
       if (const AppliedEntry second = replay(instance, previous, index);
-          !is_same_result(first, second) || instance.equals(instances.front()) == false)
+          !is_same_result(first, second) ||
+          (applied.is_observed && instance.equals(instances.front()) == false))
         return differs(first, second);
     // After a rare random choice, all the new instances agree.
     if ((applied.restored == 0 && !is_same_result(applied, first)) ||

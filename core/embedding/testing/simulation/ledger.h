@@ -22,7 +22,7 @@ using EntryNumber = uint32_t;
 
 /// One server's application of one entry.
 struct AppliedEntry {
-  ServerId server = 0;
+  ServerId server = 0;  ///< 0 in a run without servers.
   EntryNumber entry = 0;
   LogIndex previous = 0;  ///< The index of the application's entry before it; 0 if there is none.
   /// The index of the last entry in the last snapshot that the instance has restored; 0 if none.
@@ -30,6 +30,7 @@ struct AppliedEntry {
   std::string answer = {};
   ObservedState state = {};  ///< After the entry.
   LogIndex overwritten = 0;  ///< The index of the last entry in the state that the restore replaced.
+  bool is_observed = true;   ///< False if `state` was left empty to save time.
 
   [[nodiscard]] LocatedState located(std::string where) const { return {std::move(where), state, answer}; }
 };
@@ -92,7 +93,8 @@ class Ledger {
   /// Returns whether a new instance that repeats the restore of `restored` differs at `index` from one that
   /// restores nothing.
   bool is_restore_to_blame(LogIndex index, const AppliedEntry& restored);
-  /// Applies the entries after `after` and up to `last`, and returns the last answer and the state.
+  /// Applies the entries after `after` and up to `last`. Returns the last answer, and the state if the
+  /// ledger has one at `last`.
   AppliedEntry replay(MachineInstance& instance, LogIndex after, LogIndex last) const;
   [[nodiscard]] bool is_same_result(const AppliedEntry& one, const AppliedEntry& other) const {
     return one.answer == other.answer && is_same_state(one.state, other.state);
@@ -110,6 +112,8 @@ class Ledger {
 inline constexpr char kDeterminismAdvice[] =
     "apply() must depend only on the state and its arguments. Look for a clock, a random number, an address, "
     "a global or uninitialized variable, or the order of an unordered container.";
+inline constexpr char kFailedApplyAdvice[] =
+    "That stops the node. Refuse the entry in is_well_formed(), or answer with an error.";
 inline constexpr char kSnapshotAdvice[] =
     "snapshot() must save every member that apply() reads or changes, and restore() must set each of them.";
 /// Follows kSnapshotAdvice if the restored state looked right, and only a later entry showed a difference.

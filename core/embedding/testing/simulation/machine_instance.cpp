@@ -1,5 +1,6 @@
 #include "testing/simulation/machine_instance.h"
 
+#include <algorithm>
 #include <array>
 #include <exception>
 #include <utility>
@@ -79,7 +80,11 @@ Result<bool> MachineInstance::is_well_formed(std::string_view entry) const {
 }
 
 Result<std::string> MachineInstance::apply(LogIndex index, std::string_view entry) {
-  return call_user("apply()", clock_.start_us + static_cast<int64_t>(index) * clock_.per_index_us,
+  // The fastest clock would overflow std::chrono's nanoseconds in a long run, so it slows down.
+  constexpr LogIndex kLastFastIndex = 10'000;
+  const auto fast = static_cast<int64_t>(std::min(index, kLastFastIndex));
+  return call_user("apply()",
+                   clock_.start_us + fast * clock_.per_index_us + static_cast<int64_t>(index) - fast,
                    [&] { return machine_->try_apply(index, entry); });
 }
 

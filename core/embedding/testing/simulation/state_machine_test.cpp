@@ -13,6 +13,8 @@
 #include "protocols.h"
 #include "testing/simulation/application_case.h"
 #include "testing/simulation/crash_note.h"
+#include "testing/simulation/direct_run.h"
+#include "testing/simulation/long_run.h"
 
 namespace paxoscope::simulation {
 namespace {
@@ -45,20 +47,17 @@ bool holds_other_text(const std::string& path, const std::string& text) {
 class SeedTest {
  public:
   SeedTest(const detail::TestedApplication& application, const StateMachineTestOptions& options,
-           const Protocol<Payload>& protocol, uint64_t seed)
+           const Protocol<Payload>& protocol, uint64_t seed, bool is_long_run)
       : application_(application),
         options_(options),
+        is_long_run_(is_long_run),
         case_(draw_application_case(protocol, seed)),
-        crash_note_(concat("test_state_machine: the program has crashed in seed ", case_.seed,
-                           ". To repeat it, pass the options ", replay(), ".\n")) {
-    Rng random(seed);
-    while (entries_.size() < case_.requests.size()) {
-      std::string& label = entries_.emplace_back(application.generate(random)).label;
-      label = label.empty() ? concat("entry ", entries_.size()) : plain_line(label);
-    }
-  }
+        crash_note_(concat("test_state_machine: the program has crashed in ",
+                           is_long_run ? "the long run of " : "", "seed ", case_.seed,
+                           ". To repeat it, pass the options ", replay(), ".\n")) {}
 
   TestOutcome run(TestCoverage& coverage) {
+    generate(is_long_run_ ? options_.long_run_entries : case_.requests.size());
     for (const detail::GeneratedEntry& entry : entries_)
       if (!entry.survives_encoding)
         return {
@@ -69,6 +68,22 @@ class SeedTest {
                 "member.\nTo repeat it, pass the options ",
                 replay(), ".\n"),
             case_.seed};
+    return is_long_run_ ? run_long(coverage) : run_cluster(coverage);
+  }
+
+ private:
+  /// Extends the entries to `count`. Beyond those that the case needs, it stops if they take too much memory.
+  void generate(uint64_t count) {
+    constexpr size_t kMaxBytes = size_t{256} << 20U;
+    for (size_t bytes = 0;
+         entries_.size() < count && (bytes < kMaxBytes || entries_.size() < case_.requests.size());) {
+      detail::GeneratedEntry& entry = entries_.emplace_back(application_.generate(random_));
+      entry.label = entry.label.empty() ? concat("entry ", entries_.size()) : plain_line(entry.label);
+      bytes += sizeof entry + entry.bytes.size() + entry.label.size();
+    }
+  }
+
+  TestOutcome run_cluster(TestCoverage& coverage) {
     ApplicationRun run = play(case_);
     coverage.add(run.coverage);
     if (!run.result.failure) return {};
@@ -77,10 +92,36 @@ class SeedTest {
     const ServerCase smallest =
         workload::shrink_server_case(case_, run.result.failure->check, {.play = try_case});
     const bool repeats = record(smallest, run) || record(case_, run);
-    return describe(run, repeats);
+    return describe(
+        run, repeats,
+        concat(repeats ? "The smallest run that failed again has " : "The run has ",
+               quantity(case_.servers.size(), "server"), ", ", quantity(case_.requests.size(), "request"),
+               ", ", quantity(case_.faults.size(), "fault"), " and ",
+               quantity(case_.tasks.size(), "operator task"), "."));
   }
 
- private:
+  TestOutcome run_long(TestCoverage& coverage) {
+    std::optional<DirectFailure> failure =
+        direct_.run([&](Ledger& ledger, std::span<const EntryNumber> entries) {
+          LongRunResult result = play_long_run(ledger, entries, SnapshotChecks::spaced);
+          coverage.long_run_applied = ledger.applied().size();
+          coverage.long_run_ended_early = result.ended_early || entries.size() < options_.long_run_entries;
+          return result.finding;
+        });
+    if (!failure) return {};
+    DirectFailure smallest =
+        direct_.shrink(std::move(*failure), [](Ledger& ledger, std::span<const EntryNumber> entries) {
+          return play_long_run(ledger, entries, SnapshotChecks::at_end).finding;
+        });
+    constexpr size_t kSignedByteLimit = 128;
+    if (Finding& finding = smallest.finding;
+        finding.index >= kSignedByteLimit && finding.check != Check::determinism)
+      finding.advice = concat("Only a long run fails, so look for a size limit, or for a number that ",
+                              finding.check == Check::snapshot ? "snapshot() or restore()" : "the state",
+                              " holds in too few bits.", finding.advice.empty() ? "" : " ", finding.advice);
+    return describe(smallest);
+  }
+
   [[nodiscard]] ApplicationRun play(const ServerCase& played,
                                     const std::optional<TraceRequest>& trace = {}) const {
     return play_application_case(played, application_, entries_, trace);
@@ -88,7 +129,8 @@ class SeedTest {
 
   [[nodiscard]] std::string replay() const {
     return concat("{.seeds = 1, .first_seed = ", case_.seed,
-                  options_.protocol.empty() ? "" : concat(", .protocol = \"", options_.protocol, "\""), "}");
+                  options_.protocol.empty() ? "" : concat(", .protocol = \"", options_.protocol, "\""),
+                  is_long_run_ ? concat(", .long_run_entries = ", options_.long_run_entries) : "", "}");
   }
 
   /// Replaces `run` with a traced run of `played` that fails, and returns whether there is one. The story
@@ -109,7 +151,14 @@ class SeedTest {
     return has_failed;
   }
 
-  [[nodiscard]] TestOutcome describe(const ApplicationRun& run, bool repeats) const {
+  [[nodiscard]] TestOutcome describe(const DirectFailure& failure) const {
+    return describe(direct_.record(failure, case_, replay()), true,
+                    concat("The shortest failing run that was found has ",
+                           quantity(failure.entries.size(), "entry", "entries"), ", and needs no servers."));
+  }
+
+  /// `size` is a sentence about the run's size.
+  [[nodiscard]] TestOutcome describe(const ApplicationRun& run, bool repeats, const std::string& size) const {
     constexpr size_t kMaxListed = 12;
     const workload::Failure& failure = *run.result.failure;
     const workload::CheckInfo& check = workload::info_of(failure.check);
@@ -118,13 +167,10 @@ class SeedTest {
     std::string difference;
     for (const std::string& sentence : state_difference(run.states))
       difference += concat("  ", sentence, "\n");
-    report = concat("Seed ", case_.seed, " (", case_.protocol->info().name, ") failed the check '", check.id,
-                    "': ", plain_line(failure.text), ".\n", difference, failure.advice,
-                    failure.advice.empty() ? "" : "\n",
-                    repeats ? "The smallest run that failed again has " : "The run has ",
-                    quantity(case_.servers.size(), "server"), ", ",
-                    quantity(case_.requests.size(), "request"), ", ", quantity(case_.faults.size(), "fault"),
-                    " and ", quantity(case_.tasks.size(), "operator task"), ".");
+    report = concat("Seed ", case_.seed, " (",
+                    is_long_run_ ? std::string("the long run") : case_.protocol->info().name,
+                    ") failed the check '", check.id, "': ", plain_line(failure.text), ".\n", difference,
+                    failure.advice, failure.advice.empty() ? "" : "\n", size);
     if (!run.applied.empty()) report += run.applied.size() > kMaxListed ? " It ends with:" : " It applies:";
     for (size_t i = run.applied.size() - std::min(run.applied.size(), kMaxListed); i < run.applied.size();
          ++i)
@@ -155,9 +201,12 @@ class SeedTest {
 
   const detail::TestedApplication& application_;
   const StateMachineTestOptions& options_;
+  bool is_long_run_;
   ServerCase case_;
   CrashNote crash_note_;
+  Rng random_{case_.seed};
   std::vector<detail::GeneratedEntry> entries_;
+  DirectRuns direct_{application_, entries_};
 };
 
 }  // namespace
@@ -169,16 +218,16 @@ TestOutcome test_application(const TestedApplication& application, const StateMa
                              bool entry_has_equality) {
   if (options.seeds == 0) return {"usage", "StateMachineTestOptions::seeds must be at least 1."};
   simulation::TestCoverage coverage{.entry_has_equality = entry_has_equality};
-  for (uint64_t count = 0; count < options.seeds; ++count) {
-    const uint64_t seed = options.first_seed + count;
+  const auto run = [&](uint64_t seed, bool is_long_run) -> TestOutcome {
     const auto protocol = simulation::protocol_for(options, seed);
     if (!protocol) return {"usage", protocol.error().text};
-    if (TestOutcome outcome = simulation::SeedTest(application, options, **protocol, seed).run(coverage);
-        !outcome)
-      return outcome;
-  }
+    return simulation::SeedTest(application, options, **protocol, seed, is_long_run).run(coverage);
+  };
+  for (uint64_t count = 0; count < options.seeds; ++count)
+    if (TestOutcome outcome = run(options.first_seed + count, false); !outcome) return outcome;
   if (coverage.applied == 0)
     return {"usage", "No entry was applied, so nothing was tested. Does is_well_formed() refuse them all?"};
+  if (TestOutcome outcome = run(options.first_seed, true); !outcome) return outcome;
   return {"", concat(quantity(options.seeds, "seed"), " passed, with ",
                      quantity(coverage.applied, "entry", "entries"), " applied.\n",
                      simulation::describe_coverage(coverage, application))};

@@ -2,6 +2,7 @@
 
 #include <chrono>
 
+#include "base/quantity.h"
 #include "base/text.h"
 #include "testing/simulation/wall_clock.h"
 #include "view/spoken.h"
@@ -40,7 +41,14 @@ std::string describe_coverage(const TestCoverage& coverage, const detail::Tested
       concat("the snapshots", coverage.snapshots_vary ? "" : " (always the same)")};
   if (coverage.descriptions_vary) compared.emplace_back("the descriptions");
   if (has_equality) compared.emplace_back("operator==");
-  std::string text = concat("Compared: ", list_in_words(compared), ".\n");
+  std::string text = coverage.long_run_applied == 0
+                         ? "Not tested: a long run, in which a small counter would overflow.\n"
+                         : concat("The long run passed, with ",
+                                  quantity(coverage.long_run_applied, "entry", "entries"), " applied.",
+                                  coverage.long_run_ended_early
+                                      ? " It ended early, because the state or the entries grew too large.\n"
+                                      : "\n");
+  text += concat("Compared: ", list_in_words(compared), ".\n");
   if (!coverage.snapshots_vary && !coverage.descriptions_vary)
     text += concat("WARNING: ", coverage.replies_vary ? "no snapshot" : "neither a reply nor a snapshot",
                    " ever changed, so the state was NOT tested. Check that snapshot() saves it, and ",

@@ -9,11 +9,13 @@
 namespace paxoscope::simulation {
 
 struct TestCoverage {
-  uint64_t applied = 0;
+  uint64_t applied = 0;  ///< By the simulated clusters.
   bool replies_vary = false;
   bool snapshots_vary = false;
   bool descriptions_vary = false;
   bool entry_has_equality = false;
+  uint64_t long_run_applied = 0;
+  bool long_run_ended_early = false;
 
   void add(const Ledger& ledger);
   void add(const TestCoverage& other);
