@@ -68,6 +68,22 @@ TestOutcome test_jobs(Flaw flaw, const std::string& directory = "") {
 }
 
 TEST_SUITE("test_state_machine") {
+#if defined(__linux__) && defined(__LP64__) && defined(__GLIBCXX__)
+  TEST_CASE("an apply() that depends on an unordered_map's order is not blamed on the snapshot") {
+    const test::Scratch scratch;
+    const std::string directory = scratch.file("failures");
+    for (const Flaw flaw : {Flaw::takes_first, Flaw::evicts_first})
+      for (const auto test : {test_jobs<Jobs>, test_jobs<ComparableJobs>}) {
+        const TestOutcome outcome = test(flaw, directory);
+        INFO(outcome.report);
+        CHECK(outcome.check == "determinism");
+        CHECK(says(outcome, "only the iteration order of their unordered containers"));
+        CHECK(!says(outcome, "must save every member"));
+        CHECK(test(flaw, directory).report == outcome.report);
+      }
+  }
+#endif
+
   TEST_CASE("an unordered_map whose order does not matter is not blamed") {
     for (const auto test : {test_jobs<Jobs>, test_jobs<ComparableJobs>}) {
       CHECK(test(Flaw::none, "").check == "");

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <iterator>
 
 #include "base/plain_line.h"
@@ -15,6 +16,7 @@
 #include "testing/simulation/crash_note.h"
 #include "testing/simulation/direct_run.h"
 #include "testing/simulation/long_run.h"
+#include "testing/simulation/order_probe.h"
 
 namespace paxoscope::simulation {
 namespace {
@@ -87,6 +89,7 @@ class SeedTest {
     ApplicationRun run = play(case_);
     coverage.add(run.coverage);
     if (!run.result.failure) return {};
+    if (const auto order = find_order_dependence(run.result.failure->check)) return describe(*order);
 
     const auto try_case = [&](const ServerCase& candidate) { return play(candidate).result; };
     const ServerCase smallest =
@@ -109,6 +112,7 @@ class SeedTest {
           return result.finding;
         });
     if (!failure) return {};
+    if (const auto order = find_order_dependence(failure->finding.check)) return describe(*order);
     DirectFailure smallest =
         direct_.shrink(std::move(*failure), [](Ledger& ledger, std::span<const EntryNumber> entries) {
           return play_long_run(ledger, entries, SnapshotChecks::at_end).finding;
@@ -120,6 +124,19 @@ class SeedTest {
                               finding.check == Check::snapshot ? "snapshot() or restore()" : "the state",
                               " holds in too few bits.", finding.advice.empty() ? "" : " ", finding.advice);
     return describe(smallest);
+  }
+
+  /// A restore changes the order of unordered containers, so that is ruled out before a snapshot is blamed.
+  std::optional<DirectFailure> find_order_dependence(Check failed) {
+    if (failed != Check::snapshot) return {};
+    constexpr uint64_t kMinEntries = 500;  // Only a container with three elements can be shuffled.
+    generate(kMinEntries);
+    const auto probe = std::bind_front(probe_hash_order, std::cref(application_));
+    std::optional<DirectFailure> failure = direct_.run(probe);
+    // A rare random choice does not come again at the same index.
+    const std::optional<DirectFailure> again = failure ? direct_.run(probe) : std::nullopt;
+    if (!again || again->finding.index != failure->finding.index) return {};
+    return direct_.shrink(std::move(*failure), probe);
   }
 
   [[nodiscard]] ApplicationRun play(const ServerCase& played,

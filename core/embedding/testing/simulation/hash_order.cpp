@@ -1,0 +1,51 @@
+#include "testing/simulation/hash_order.h"
+
+#include <unordered_map>
+
+namespace paxoscope::simulation {
+namespace {
+
+thread_local Rng* thread_shuffler = nullptr;
+
+}  // namespace
+
+ShuffledHashOrder::ShuffledHashOrder(Rng* random) {
+  thread_shuffler = random;
+}
+
+ShuffledHashOrder::~ShuffledHashOrder() {
+  thread_shuffler = nullptr;
+}
+
+}  // namespace paxoscope::simulation
+
+#if defined(__linux__) && defined(__LP64__) && defined(__GLIBCXX__)
+
+#include <dlfcn.h>
+
+// Before each insertion, libstdc++'s containers ask this function of its ABI whether to rehash, and to how
+// many buckets. A program's definition takes precedence over the shared library's. It is weak, so that the
+// static library's wins, and nothing is shuffled then.
+#define PAXOSCOPE_NEED_REHASH "_ZNKSt8__detail20_Prime_rehash_policy14_M_need_rehashEmmm"
+
+namespace paxoscope::simulation {
+
+using RehashPolicy = std::__detail::_Prime_rehash_policy;
+
+[[gnu::weak]] std::pair<bool, size_t> need_rehash(const RehashPolicy* policy, size_t buckets, size_t size,
+                                                  size_t inserted) __asm__(PAXOSCOPE_NEED_REHASH);
+
+std::pair<bool, size_t> need_rehash(const RehashPolicy* policy, size_t buckets, size_t size,
+                                    size_t inserted) {
+  static const auto real = reinterpret_cast<decltype(&need_rehash)>(dlsym(RTLD_NEXT, PAXOSCOPE_NEED_REHASH));
+  // A large container is rehashed less often, so an insertion still takes constant time on average.
+  constexpr size_t kSmallSize = 8, kMaxSpareBuckets = 32;
+  if (thread_shuffler == nullptr || thread_shuffler->below(size + 2 * kSmallSize) >= kSmallSize)
+    return real(policy, buckets, size, inserted);
+  const size_t needed = policy->_M_bkt_for_elements(size + inserted);
+  return {true, policy->_M_next_bkt(needed + 1 + thread_shuffler->below(needed + kMaxSpareBuckets))};
+}
+
+}  // namespace paxoscope::simulation
+
+#endif
