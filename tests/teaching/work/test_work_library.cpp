@@ -119,7 +119,7 @@ TEST_CASE("my work: any truncated or altered item is refused, and a newer one sa
     CHECK_FALSE(read_work_item(altered));
     CHECK_FALSE(read_work_item(text.substr(0, at)));
   }
-  CHECK(read_work_item("Paxoscope work item 2\n").error().text.find("newer version") != std::string::npos);
+  CHECK(read_work_item("Paxoscope work item 3\n").error().text.find("newer version") != std::string::npos);
   WorkItem escaping = item_named("a");
   escaping.summary.key = "../../0123456789";
   CHECK_FALSE(read_work_item(write_work_item(escaping)));
