@@ -17,21 +17,33 @@ class LongRun {
     constexpr size_t kMaxStateBytes = size_t{16} << 20U;  // Well below the limit of read_all().
     constexpr LogIndex kProbedBytesPerEntry = 128;
     LogIndex next_probe = 1;
+    constexpr size_t kMaxAnswerBytes = size_t{256} << 20U, kBytesPerPart = 32;  // As in read_all().
+    size_t answer_bytes = 0;
+    // The last entry is probed, so it must be one that is applied.
+    while (!entries.empty() && !original_.is_well_formed(ledger_.entry(entries.back()).bytes).value_or(true))
+      entries = entries.first(entries.size() - 1);
     for (const EntryNumber& entry : entries) {
       const LogIndex index = ledger_.applied().size() + 1;
       const Result<bool> accepts = original_.is_well_formed(ledger_.entry(entry).bytes);
-      if (!accepts)
-        return {Finding{Check::application, index - 1,
+      if (!accepts) {
+        // Shrinking needs the entry among those of the failing run.
+        (void)ledger_.add(index, {.entry = entry, .previous = index - 1});
+        return {Finding{Check::application, index,
                         concat("for ", in_quotes(ledger_.entry(entry).label), ", ", accepts.error().text)}};
+      }
       if (!*accepts) continue;
-      const bool probes =
-          &entry == &entries.back() || (checks == SnapshotChecks::spaced && index == next_probe);
+      const bool probes = &entry == &entries.back() || answer_bytes > kMaxAnswerBytes ||
+                          (checks == SnapshotChecks::spaced && index == next_probe);
       if (std::optional<Finding> finding = apply(index, entry, probes)) return {std::move(finding)};
-      if (!probes) continue;
+      if (!probes) {
+        answer_bytes += ledger_.at(index)->answer.size();
+        continue;
+      }
       LogIndex bytes = 0;
-      for (const std::string& part : ledger_.at(index)->state.snapshot) bytes += part.size();
+      for (const std::string& part : ledger_.at(index)->state.snapshot) bytes += part.size() + kBytesPerPart;
       for (const auto& [name, value] : ledger_.at(index)->state.rows) bytes += name.size() + value.size();
-      if (bytes > kMaxStateBytes) return {.ended_early = &entry != &entries.back()};
+      if (bytes > kMaxStateBytes || answer_bytes > kMaxAnswerBytes)
+        return {.ended_early = &entry != &entries.back()};
       next_probe = index + 1 + std::clamp(bytes / kProbedBytesPerEntry, index / 256, index / 4);
     }
     return {};

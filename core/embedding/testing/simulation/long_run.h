@@ -9,13 +9,13 @@
 namespace paxoscope::simulation {
 
 enum class SnapshotChecks : uint8_t {
-  spaced,  ///< The gaps grow with the state, so that the run's time stays linear in its length.
+  spaced,  ///< The gaps grow with the state, so that their time stays linear in the run's length.
   at_end,  ///< Only at the last entry, for shrinking.
 };
 
 struct LongRunResult {
   std::optional<Finding> finding = {};
-  bool ended_early = false;  ///< The state grew too large.
+  bool ended_early = false;  ///< The state or the answers grew too large.
 };
 
 /// Applies the entries as a DirectTest does. It checks the invariant after every entry, and probes the

@@ -42,12 +42,14 @@ Finding about_order(const Ledger& ledger, LogIndex index, const AppliedEntry& us
                  ? "had different states after "
                  : concat("answered ", in_quotes(usual.answer), " and ", in_quotes(shuffled.answer), " to "),
              ledger.describe(index)),
-      concat("apply() must not depend on the order of an unordered_map or unordered_set, which is different "
-             "after a "
-             "restore and with another C++ library. Use std::map or std::set, or sort the elements first.",
-             has_same_answer
-                 ? " The same goes for the rows of describe(), and for which elements snapshot() saves."
-                 : ""),
+      concat(
+          "apply() must not depend on the order of an unordered_map or unordered_set, which is different "
+          "after a restore and with another C++ library. Use std::map or std::set, or sort the elements "
+          "first.",
+          has_same_answer
+              ? " The same goes for the rows of describe(), and for which elements snapshot() saves. "
+                "If only the snapshot's bytes depend on the order, as compressed ones do, define operator==."
+              : ""),
       {usual.located("in one order"), shuffled.located("in another")}};
 }
 

@@ -112,7 +112,9 @@ class SeedTest {
           return result.finding;
         });
     if (!failure) return {};
-    if (const auto order = find_order_dependence(failure->finding.check)) return describe(*order);
+    if (const auto order = find_order_dependence(failure->finding.check,
+                                                 failure->entries.empty() ? 0 : failure->entries.back() + 1))
+      return describe(*order);
     DirectFailure smallest =
         direct_.shrink(std::move(*failure), [](Ledger& ledger, std::span<const EntryNumber> entries) {
           return play_long_run(ledger, entries, SnapshotChecks::at_end).finding;
@@ -127,11 +129,15 @@ class SeedTest {
   }
 
   /// A restore changes the order of unordered containers, so that is ruled out before a snapshot is blamed.
-  std::optional<DirectFailure> find_order_dependence(Check failed) {
+  /// Only the first `count` entries are tried, because later ones may make the state very large.
+  std::optional<DirectFailure> find_order_dependence(Check failed, size_t count = SIZE_MAX) {
     if (failed != Check::snapshot) return {};
     constexpr uint64_t kMinEntries = 500;  // Only a container with three elements can be shuffled.
     generate(kMinEntries);
-    const auto probe = std::bind_front(probe_hash_order, std::cref(application_));
+    const auto probe = [&](Ledger& ledger, std::span<const EntryNumber> entries) {
+      return probe_hash_order(application_, ledger,
+                              entries.first(std::min(entries.size(), std::max<size_t>(count, kMinEntries))));
+    };
     std::optional<DirectFailure> failure = direct_.run(probe);
     // A rare random choice does not come again at the same index.
     const std::optional<DirectFailure> again = failure ? direct_.run(probe) : std::nullopt;
