@@ -12,9 +12,10 @@ namespace paxoscope::native {
 
 /// Returns the error for a request that the cluster may have carried out, or still may.
 inline tl::unexpected<Error> unknown_join_outcome(std::string_view server, std::string_view reason) {
-  return fail(concat("it is unknown whether ", server, " has added this server: ", reason,
-                     ". Start this server again once the cluster has a quorum; this attempt may have used up "
-                     "a server ID"));
+  return fail(
+      concat("it is unknown whether ", server, " has added this server: ", reason,
+             ". Check the peer port and --tls, and start this server again once the cluster has a quorum; "
+             "this attempt may have used up a server ID, which MEMBERS REMOVE drops"));
 }
 
 /// Returns the encoded Identity that `server` has sent, or why it has sent none.
