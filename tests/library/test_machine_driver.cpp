@@ -119,6 +119,17 @@ TEST_SUITE("library") {
     for (const ServerId id : {1U, 3U, 4U}) CHECK(cluster.read(id) == "160");
   }
 
+  TEST_CASE("a server that restarts before each second snapshot still compacts its log") {
+    SumCluster cluster(400);
+    for (size_t round = 0; round < 12; ++round) {
+      Counting& driver = cluster.start(1);
+      cluster.start(2);
+      for (size_t i = 0; i < 4; ++i) REQUIRE(driver.append(1).wait().state == FutureState::resolved);
+    }
+    cluster.stop(1);
+    CHECK(cluster.disks[1].log.trimmed_to() > 0);
+  }
+
   TEST_CASE("a state that the protocol has folded is an image and the commands after it") {
     using Of = StateOf<MachineEntry>;
     const auto state = std::make_shared<Of::Type>();

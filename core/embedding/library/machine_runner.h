@@ -43,6 +43,8 @@ class MachineRunner {
   Result<void> compact_if_due(Paxos<MachineEntry>& replica) {
     if (log_bytes_ == 0 || log_bytes_ < std::max(snapshot_after_bytes_, image_bytes_)) return {};
     if (latest_ && !compact_to_latest(replica)) return {};
+    // A restart forgets the latest image, so a server that restarts often would otherwise never compact.
+    const bool is_overdue = !latest_ && log_bytes_ / 3 >= std::max(snapshot_after_bytes_, image_bytes_);
     const auto image = std::make_shared<MachineImage>(MachineImage{applied_});
     const std::unique_ptr<Parts> parts = machine_.snapshot();
     for (std::string part = parts->next(); !part.empty(); part = parts->next())
@@ -50,6 +52,7 @@ class MachineRunner {
     if (parts->broke_off()) return fail("the state machine's snapshot has broken off");
     note_image(*image);
     latest_ = image;
+    if (is_overdue && compact_to_latest(replica)) latest_.reset();
     return {};
   }
 
