@@ -126,11 +126,18 @@ void ChosenLog::look_at_slots(const World& world, size_t position) {
   const auto& host = world.hosts()[position];
   const Durable<Command>& disk = world.disk_of(host);
   const LogIndex first = std::min(entries_.length(), servers_[position].decided()) + 1, last = disk.facts().length;
+  size_t next = 0;  // The tallies are mostly in the order of their slots, so the next one needs no search.
   for (LogIndex index = first; index <= last; ++index) {
     const Epoch ballot = disk.accepted_in(index);
     if (!ballot) continue;
-    const Tally* tally = tally_slot(index, ballot, disk.identity(index), host.id);
+    const uint64_t identity = disk.identity(index);
+    Tally* tally = next < tallies_.size() ? &tallies_[next] : nullptr;
+    if (index > length() && tally != nullptr && tally->index == index && tally->ballot == ballot && tally->identity == identity)
+      tally->by |= server_bit(host.id);
+    else
+      tally = tally_slot(index, ballot, identity, host.id);
     if (tally == nullptr) continue;
+    next = static_cast<size_t>(tally - tallies_.data()) + 1;
     if (count_of(tally->by) >= first_.count) choose_slot(world, *tally, tally->identity);
     check_kept(world, index, std::min(index, length()));
   }
