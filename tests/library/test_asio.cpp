@@ -1,6 +1,12 @@
 // The Asio adapter, with an Asio that has cancellation.
 #include <doctest/doctest.h>
 
+// Older versions of Asio do not detect the standard coroutines of Clang.
+#if defined(__clang__) && !defined(ASIO_HAS_CO_AWAIT)
+#define ASIO_HAS_CO_AWAIT 1
+#define ASIO_HAS_STD_COROUTINE 1
+#endif
+
 // Asio's own configuration selects it in the adapter, so it comes first.
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>

@@ -82,9 +82,11 @@ def link_headers(directory: Path, root: Path, build: Path) -> None:
         for entry in (root / group).iterdir():
             if entry.is_dir() or entry.suffix == ".h":
                 (directory / "paxoscope" / entry.name).symlink_to(entry)
-    # Emscripten's flags hide the system's headers, of which the page needs tl::expected.
-    if found := re.search(r"^header_expected_dir:PATH=(.*)$", (build / "CMakeCache.txt").read_text(), re.MULTILINE):
-        (directory / "tl").symlink_to(Path(found[1], "tl"))
+    # Emscripten's flags hide the system's headers, of which the page needs tl::expected and nlohmann-json.
+    cache = (build / "CMakeCache.txt").read_text()
+    for library, name in (("expected", "tl"), ("json", "nlohmann")):
+        if found := re.search(rf"^header_{library}_dir:PATH=(.*)$", cache, re.MULTILINE):
+            (directory / name).symlink_to(Path(found[1], name))
 
 
 def check(files: list[str], root: Path, build: Path) -> str:

@@ -337,13 +337,11 @@ class Driver {
   void settle_takeovers() {
     std::erase_if(takeovers_, [this](const auto& takeover) {
       const Replica& replica = async_.server();
-      if (replica.is_leader() && replica.leader().ballot.server == replica.config().pid)
-        completed_.push_back({takeover.first, {.state = FutureState::resolved}});
-      else if (stopped_ || Clock::now() >= takeover.second)
-        completed_.push_back(
-            {takeover.first, {.state = FutureState::unknown, .refusal = "this server does not lead yet"}});
-      else
-        return false;
+      const bool leads = replica.is_leader() && replica.leader().ballot.server == replica.config().pid;
+      if (!leads && !stopped_ && Clock::now() < takeover.second) return false;
+      completed_.push_back({takeover.first,
+                            {.state = leads ? FutureState::resolved : FutureState::unknown,
+                             .refusal = leads ? "" : "this server does not lead yet"}});
       return true;
     });
   }

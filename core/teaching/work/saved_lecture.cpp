@@ -9,7 +9,7 @@
 namespace paxoscope {
 
 Result<WorkItem> save_lecture(const Lecture& lecture) {
-  return write_lecture(lecture).map([&](std::string text) {
+  return write_lecture(lecture).map([&](const std::string& text) {
     LineWriter writer;
     writer.text(text);
     return WorkItem{{.key = hex16(hash_of(text)),
