@@ -108,7 +108,7 @@ int main() {
 
   for (const char* job : {"build", "test", "deploy", ""}) {
     const AppendResult result = driver.append({job}).within(60s).wait();
-    std::cout << "reply: " << result.reply.value_or("unknown") << '\n';
+    std::cout << "reply: " << result.reply.value_or("none") << '\n';
   }
 
   cluster.stop(2);
