@@ -77,6 +77,13 @@ class Samples(DocsTest):
                 if problem := run_samples(page.code("sh")):
                     self.fail(problem)
 
+    def test_the_readme_quotes_the_real_odds(self):
+        readme = Page(ROOT / "README.md")
+        scenario = re.search(r"^paxoscope run (\S+) --odds", readme.text, re.M)[1]
+        printed = without_indentation(self.output_of(PROGRAM, "run", scenario, "--odds"))
+        (excerpt,) = readme.code("text")
+        self.assertEqual([line for line in excerpt.splitlines() if without_indentation(line) not in printed], [])
+
     def test_javascript_runs(self):
         for name in HEADLESS_MODULE:
             shutil.copy(SITE / name, self.directory)
