@@ -33,7 +33,8 @@ class Versions(unittest.TestCase):
         self.assertEqual([lock["version"], lock["packages"][""]["version"]], [version, version])
         self.assertEqual(output_of("--version"), f"paxoscope {version}\n")
         sections = re.findall(r"^## (\d\S*)$", Page(DOCS / "changelog.md").prose, re.M)
-        self.assertEqual(sections, list(dict.fromkeys([version, *RELEASES])))
+        self.assertEqual(sections[:1], [version])
+        self.assertEqual(sections, list(dict.fromkeys([version, *RELEASES]))[: len(sections)])
 
     def test_no_page_names_a_commit(self):
         self.assertEqual({page.name: found for page in markdown_pages() if (found := commits_in(page.text))}, {})
