@@ -7,7 +7,7 @@ from pathlib import Path
 from pages import DOCS, ROOT, Page, markdown_pages
 
 PICTURES = ROOT / "ui/pictures"
-SCREEN_PAGES = "authoring exports lab omnipaxos operating-servers teaching traces user-guide"
+SCREEN_PAGES = "authoring controls exports lab omnipaxos operating-servers teaching traces user-guide"
 
 
 def pictures_of(page):
