@@ -6,8 +6,8 @@
 #define BOOST_ASIO_HAS_STD_COROUTINE 1
 #endif
 
-#include <paxoscope/library/asio_adapter.h>
 #include <paxoscope/library/driver.h>
+#include <paxoscope/node/asio_adapter.h>
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>

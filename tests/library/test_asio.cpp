@@ -15,7 +15,7 @@
 #include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
 
-#include "library/asio_adapter.h"
+#include "node/asio_adapter.h"
 #include "tests/library/driver_network.h"
 
 namespace test_library::asio_test {

@@ -10,6 +10,7 @@
 #include <optional>
 #include <string>
 #include <thread>
+#include <type_traits>
 #include <utility>
 #include <version>
 #ifdef __cpp_lib_jthread
@@ -35,6 +36,11 @@ struct AppendResult {
   /// has skipped the entry by a snapshot, or has failed to apply it.
   std::optional<std::string> reply = {};
 };
+
+/// Returns the result of a wait that was given up.
+inline AppendResult unknown_outcome(std::type_identity<AppendResult> /*type*/, const char* reason) {
+  return {.state = FutureState::unknown, .refusal = reason};
+}
 
 /// A handle to an outcome. Copies refer to the same outcome, and may outlive the driver. The driver's thread
 /// completes it, so then() and co_await continue there. A driver that stops completes its futures first.
@@ -115,7 +121,7 @@ class AppendFuture : public Awaitable<AppendResult> {
     // Giving up is a job, so that a coroutine resumes on the driver's thread however its wait ends.
     const auto give_up = [waiting = std::weak_ptr(limits)](const char* why) {
       return [waiting, why] {
-        if (const auto own = waiting.lock()) own->end({.state = FutureState::unknown, .refusal = why});
+        if (const auto own = waiting.lock()) own->end(unknown_outcome({}, why));
       };
     };
     limits->timer = queue_->push_at(deadline, give_up("the deadline has passed"));

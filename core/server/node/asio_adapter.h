@@ -8,7 +8,6 @@
 #include <type_traits>
 #include <utility>
 
-#include "library/append_future.h"
 #include "node/node.h"
 
 #ifdef ASIO_STANDALONE
@@ -42,12 +41,9 @@ namespace net = ::asio;
 namespace net = ::boost::asio;
 #endif
 
-inline constexpr char kGivenUp[] = "the wait was cancelled";
-inline omnipaxos::AppendResult unknown_outcome(std::type_identity<omnipaxos::AppendResult> /*type*/) {
-  return {.state = omnipaxos::FutureState::unknown, .refusal = kGivenUp};
-}
-inline Ending unknown_outcome(std::type_identity<Ending> /*type*/) {
-  return {Ending::Kind::unknown, kGivenUp};
+/// A Driver's result has such a function too, which argument-dependent lookup finds.
+inline Ending unknown_outcome(std::type_identity<Ending> /*type*/, const char* reason) {
+  return {Ending::Kind::unknown, reason};
 }
 
 /// Holds a handler until the result or a cancellation takes it, whichever comes first.
@@ -101,10 +97,11 @@ auto async_result_of(Awaitable<Value> future, Token&& token) {
     const auto operation =
         std::make_shared<asio_adapter::Operation<Value, decltype(handler)>>(std::move(handler));
 #ifdef PAXOSCOPE_ASIO_CANCELS
+    using asio_adapter::unknown_outcome;
     if (slot.is_connected())
       slot.assign([operation](Cancellation type) {
         if ((type & (Cancellation::terminal | Cancellation::partial)) != Cancellation::none)
-          operation->complete(asio_adapter::unknown_outcome(std::type_identity<Value>()));
+          operation->complete(unknown_outcome(std::type_identity<Value>(), "the wait was cancelled"));
       });
 #endif
     started.then([operation](const Value& result) { operation->complete(result); });
