@@ -228,7 +228,7 @@ TEST_CASE("assignment screen: after handing in, Lab leads to the lab") {
   desk.elect_b();
   for (const char* label : {"Hand in", "Home", "Show: Lab"}) desk.press(label);
   CHECK(desk.app.shown_assignment() == nullptr);
-  CHECK(desk.find("More to try") != nullptr);
+  CHECK(desk.find("More faults") != nullptr);
 }
 
 TEST_CASE("assignment screen: the layout holds at every size, and no tool runs ahead") {
