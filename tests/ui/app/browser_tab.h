@@ -131,11 +131,15 @@ class BrowserTab {
     return crosses(Kind::home) || crosses(Kind::question) || crosses(Kind::sweep);
   }
 
-  static PageAddress scenario_address(Kind kind, const Scenario& scenario, const RunOptions& options) {
+  [[nodiscard]] PageAddress scenario_address(Kind kind, const Scenario& scenario,
+                                             const RunOptions& options) const {
     PageAddress address{kind, scenario.edited_source};
     if (is_builtin_script(scenario)) {
       address.text = find_builtin(scenario.id)->toml;
       address.inputs.name = scenario.id;
+    } else if (const auto loaded = loaded_texts_.find(write_scenario(scenario).value_or(""));
+               loaded != loaded_texts_.end()) {
+      address.text = loaded->second;
     } else if (address.text.empty()) {
       Scenario made = scenario;
       if (kind == Kind::run) made.lesson.reset();
@@ -230,7 +234,9 @@ class BrowserTab {
 
   void open_scenario(const KeptLink& link) {
     const PageAddress& address = link.address;
-    app().open(required(start_run(address.text, address.inputs)));
+    auto run = required(start_run(address.text, address.inputs));
+    loaded_texts_[required(write_scenario(run->scenario()))] = address.text;
+    app().open(std::move(run));
     if (link.step != 0 || address.event != 0) app().lesson_screen().go_to(std::max<size_t>(link.step, 1));
     if (!link.memo.empty()) app().recall(link.memo);
     if (address.event != 0) {
@@ -274,6 +280,9 @@ class BrowserTab {
   ImGuiContext* gui_ = nullptr;
   std::vector<PageAddress> history_{PageAddress{}};
   size_t position_ = 0;
+  /// The page links to the text that it has loaded while the scenario is unchanged. The keys are what that is
+  /// written as.
+  std::map<std::string, std::string> loaded_texts_;
   std::optional<KeptLink> kept_lab_, kept_lesson_;
 };
 

@@ -161,7 +161,7 @@ class Walk {
 
   bool open_link() {
     const std::string task = assignment::format_assignment(assignment::ready_made_tasks().front().assignment);
-    switch (random_.below(6)) {
+    switch (random_.below(7)) {
       case 0:
         REQUIRE(app().open_exam("practice-9-1-3"));
         break;
@@ -176,6 +176,9 @@ class Walk {
         break;
       case 4:
         REQUIRE(app().open_question(solve::question_link({solve::QuestionKind::logs, "A: 1 2\nB: 1"})));
+        break;
+      case 6:
+        REQUIRE(app().open_lecture("lecture = 1\n[[part]]\nkind = 'slide'\n"));
         break;
       default: {
         const char* toml =
