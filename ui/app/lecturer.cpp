@@ -59,6 +59,7 @@ Result<void> Lecturer::open(Lecture lecture, const std::string& key) {
 }
 
 Result<void> Lecturer::open_text(std::string_view text, std::optional<LecturePlace> place) {
+  pass_on_edit(true);
   // The address of one's own lecture leads back to its item.
   std::string key;
   Result<Lecture> lecture = read_lecture(text);
@@ -215,7 +216,7 @@ void Lecturer::follow_edits(const Autosave& autosave) {
   shell_.notice.offer("Back to the lecture", cmd::UseLecture{});
 }
 
-void Lecturer::pass_on_edit() {
+void Lecturer::pass_on_edit(bool is_last) {
   if (!edited_ || edited_->autosave == nullptr) return;
   const std::string& key = edited_->autosave->key();
   const uint32_t openings = runs_.lab().model().runs.openings();
@@ -223,16 +224,18 @@ void Lecturer::pass_on_edit() {
   if (edited_->is_in_lab && std::exchange(edited_->lab_openings, openings) != openings &&
       std::find(edited_->keys.begin(), edited_->keys.end(), key) == edited_->keys.end())
     return edited_.reset();
-  const bool has_left = edited_->is_in_lab
-                            ? !navigator_.is_at(ScreenId::lab)
-                            : !navigator_.is_at(ScreenId::editor) &&
-                                  !(navigator_.is_at(ScreenId::lesson) && runs_.is_previewing_draft());
+  const bool is_editing = edited_->is_in_lab
+                              ? navigator_.is_at(ScreenId::lab)
+                              : navigator_.is_at(ScreenId::editor) ||
+                                    (navigator_.is_at(ScreenId::lesson) && runs_.is_previewing_draft());
+  const bool has_left = is_last || !is_editing;
   // Making a lesson's part plays its whole story, which is too slow for every letter that is typed.
-  if (key != edited_->keys.back() && shell_.work.find(key) != nullptr && (edited_->is_in_lab || has_left)) {
+  if (key != edited_->keys.back() && shell_.work.find(key) != nullptr &&
+      (has_left || !ImGui::GetIO().WantTextInput)) {
     edited_->keys.push_back(key);
     if (const Result<void> replaced = replace_part(*edited_); !replaced) {
       shell_.notice.show_error(concat("The lecture keeps its earlier part: ", replaced.error().text, "."));
-    } else if (!has_left) {
+    } else if (!has_left && edited_->is_in_lab) {
       shell_.notice.dismiss_notice();
       shell_.notice.add_notice(
           concat("Part ", edited_->position + 1, " of the lecture has this change too."));
@@ -246,11 +249,14 @@ Result<void> Lecturer::replace_part(EditedPart& edited) {
   return shell_.work.read(edited.keys.back()).and_then(item_part).and_then([&](LecturePart changed) {
     Lecture lecture = open().lecture();
     LecturePart& part = lecture.parts[edited.position];
-    if (std::exchange(edited.default_title, changed.title) != part.title) changed.title = part.title;
+    const std::string default_title = changed.title;
+    if (edited.default_title != part.title) changed.title = part.title;
     changed.remark = part.remark;
     changed.has_vote = part.has_vote;
     part = std::move(changed);
-    return open().edit(std::move(lecture), shell_.work, shell_.now_ms());
+    return open().edit(std::move(lecture), shell_.work, shell_.now_ms()).map([&] {
+      edited.default_title = default_title;
+    });
   });
 }
 
@@ -269,7 +275,7 @@ void Lecturer::keep_up() {
     shell_.commands.emplace_back(*awaiting_texts_);
     awaiting_texts_.reset();
   }
-  pass_on_edit();
+  pass_on_edit(false);
 }
 
 }  // namespace paxoscope::ui

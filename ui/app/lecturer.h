@@ -67,7 +67,8 @@ class Lecturer {
   void show_contents(bool presents);
   Result<void> edit_part(size_t position);
   Result<void> export_handout();
-  void pass_on_edit();
+  /// Copies the edited item into its part. With `is_last`, the part then stops following it.
+  void pass_on_edit(bool is_last);
   Result<void> replace_part(EditedPart& edited);
   /// Returns whether the texts of the built-in lessons are missing, and asks for them if so.
   bool fetch_texts();
