@@ -43,8 +43,10 @@ class MachineRunner {
   Result<void> compact_if_due(Paxos<MachineEntry>& replica) {
     if (log_bytes_ == 0 || log_bytes_ < std::max(snapshot_after_bytes_, image_bytes_)) return {};
     if (latest_ && !compact_to_latest(replica)) return {};
-    // A restart forgets the latest image, so a server that restarts often would otherwise never compact.
-    const bool is_overdue = !latest_ && log_bytes_ / 3 >= std::max(snapshot_after_bytes_, image_bytes_);
+    // A restart forgets the latest image, so a server that restarts often would otherwise never compact. That
+    // is the one compaction that keeps no entries.
+    const bool is_overdue = std::exchange(is_first_image_, false) && !latest_ &&
+                            log_bytes_ / 3 >= std::max(snapshot_after_bytes_, image_bytes_);
     const auto image = std::make_shared<MachineImage>(MachineImage{applied_});
     const std::unique_ptr<Parts> parts = machine_.snapshot();
     for (std::string part = parts->next(); !part.empty(); part = parts->next())
@@ -124,6 +126,7 @@ class MachineRunner {
   ServerId own_id_;
   uint64_t snapshot_after_bytes_;
   LogIndex applied_ = 0;
+  bool is_first_image_ = true;
   std::shared_ptr<const MachineImage> latest_;  ///< Null unless it is newer than the replica's snapshot.
   uint64_t log_bytes_ = 0;                      ///< Of the entries since the latest image.
   uint64_t image_bytes_ = 0;
