@@ -38,14 +38,14 @@ using RehashPolicy = std::__detail::_Prime_rehash_policy;
 std::pair<bool, size_t> need_rehash(const RehashPolicy* policy, size_t buckets, size_t size,
                                     size_t inserted) {
   static const auto real = reinterpret_cast<decltype(&need_rehash)>(dlsym(RTLD_NEXT, PAXOSCOPE_NEED_REHASH));
-  if (real == nullptr) {  // This code is in a shared object that was loaded after libstdc++.
+  // A large container is rehashed less often, so an insertion still takes constant time on average.
+  constexpr size_t kSmallSize = 8, kMaxSpareBuckets = 32;
+  if (thread_shuffler == nullptr || thread_shuffler->below(size + 2 * kSmallSize) >= kSmallSize) {
+    if (real != nullptr) return real(policy, buckets, size, inserted);
+    // This code is in a shared object that was loaded after libstdc++.
     const size_t least = policy->_M_bkt_for_elements(size + inserted);
     return least > buckets ? std::pair(true, policy->_M_next_bkt(2 * least)) : std::pair(false, size_t{0});
   }
-  // A large container is rehashed less often, so an insertion still takes constant time on average.
-  constexpr size_t kSmallSize = 8, kMaxSpareBuckets = 32;
-  if (thread_shuffler == nullptr || thread_shuffler->below(size + 2 * kSmallSize) >= kSmallSize)
-    return real(policy, buckets, size, inserted);
   const size_t needed = policy->_M_bkt_for_elements(size + inserted);
   return {true, policy->_M_next_bkt(needed + 1 + thread_shuffler->below(needed + kMaxSpareBuckets))};
 }

@@ -35,15 +35,13 @@ class LongRun {
       const bool probes = &entry == &entries.back() || answer_bytes > kMaxAnswerBytes ||
                           (checks == SnapshotChecks::spaced && index == next_probe);
       if (std::optional<Finding> finding = apply(index, entry, probes)) return {std::move(finding)};
-      if (!probes) {
-        answer_bytes += ledger_.at(index)->answer.size();
-        continue;
-      }
+      const bool was_full = answer_bytes > kMaxAnswerBytes;
+      answer_bytes += ledger_.at(index)->answer.size();
+      if (!probes) continue;
       LogIndex bytes = 0;
       for (const std::string& part : ledger_.at(index)->state.snapshot) bytes += part.size() + kBytesPerPart;
       for (const auto& [name, value] : ledger_.at(index)->state.rows) bytes += name.size() + value.size();
-      if (bytes > kMaxStateBytes || answer_bytes > kMaxAnswerBytes)
-        return {.ended_early = &entry != &entries.back()};
+      if (bytes > kMaxStateBytes || was_full) return {.ended_early = &entry != &entries.back()};
       next_probe = index + 1 + std::clamp(bytes / kProbedBytesPerEntry, index / 256, index / 4);
     }
     return {};
