@@ -8,6 +8,7 @@ input right after this one, and the last column is this build's share of that on
 import argparse
 import os
 import re
+import signal
 import subprocess
 import sys
 import tempfile
@@ -38,7 +39,7 @@ WORKLOADS = {
     "no quorum": '[[step]]\nat = "500ms"\ndo = "partition A,B|C|D|E"\n',
     "flapping": '[[step]]\nat = "500ms"\ndo = "flap A-B 300ms"\n',
 }
-# The arguments of each feature. A feature may read a file that an earlier one has written.
+# The arguments of each feature.
 FEATURES = {
     "run": "run run.toml --json",
     "story": "run run.toml --story",
@@ -48,6 +49,8 @@ FEATURES = {
     "shiviz": "run run.toml --trace shiviz.log --trace-format shiviz",
     "metrics": "run run.toml --metrics metrics.csv",
 }
+# These features read what another one writes. That one runs first, and is not timed.
+INPUTS = {"check-trace": "live trace"}
 
 
 @dataclass(frozen=True)
@@ -69,7 +72,7 @@ def measure(command: Path, arguments: list[str], directory: Path) -> Cost:
     _, status, usage = os.wait4(process.pid, 0)
     timer.cancel()
     process.returncode = os.waitstatus_to_exitcode(status)
-    problem = "" if process.returncode == 0 else "timed out" if process.returncode < 0 else "failed"
+    problem = {0: "", -signal.SIGKILL: "killed"}.get(process.returncode, f"status {process.returncode}")
     return Cost(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024, problem)
 
 
@@ -103,6 +106,8 @@ def main() -> int:
                         directory.mkdir(exist_ok=True)
                         scenario = f'protocols = ["{protocol}"]\n{CLUSTER.format(seconds=seconds)}{script}'
                         (directory / "run.toml").write_text(scenario)
+                        if feature in INPUTS:
+                            measure(command.resolve(), FEATURES[INPUTS[feature]].split(), directory)
                         costs.append(measure(command.resolve(), arguments.split(), directory))
                     has_failed |= any(cost.problem for cost in costs[:2])
                     paired = f"  {costs[2]} {ratio(costs[1], costs[2]):>6}" if options.against else ""

@@ -322,6 +322,7 @@ async function openExperiment(page, {press, settled}) {
     for (const action of ['cut A-C,A-D,A-E', 'propose A z=3']) simulation.perform(action);
     simulation.runUntil(simulation.position().timeUs + 15_000);
     simulation.perform('crash A');
+    window.paxoscope.wake();
   });
   await settled();
   await press('Experiment');
