@@ -229,12 +229,14 @@ void Lecturer::pass_on_edit(bool is_last) {
                               : navigator_.is_at(ScreenId::editor) ||
                                     (navigator_.is_at(ScreenId::lesson) && runs_.is_previewing_draft());
   const bool has_left = is_last || !is_editing;
-  // Making a lesson's part plays its whole story, which is too slow for every letter that is typed.
-  if (key != edited_->keys.back() && shell_.work.find(key) != nullptr &&
-      (has_left || !ImGui::GetIO().WantTextInput)) {
-    edited_->keys.push_back(key);
-    if (const Result<void> replaced = replace_part(*edited_); !replaced) {
-      shell_.notice.show_error(concat("The lecture keeps its earlier part: ", replaced.error().text, "."));
+  const bool has_changed = key != edited_->keys.back() && shell_.work.find(key) != nullptr;
+  if (has_changed) edited_->keys.push_back(key);
+  // Deriving a lesson's words plays its whole story, which is too slow for every letter that is typed.
+  if (has_changed || (has_left && !edited_->is_in_lab && edited_->keys.size() > 1)) {
+    if (const Result<void> replaced = replace_part(*edited_, has_left); !replaced) {
+      // A lesson is often unfinished while it is being written.
+      if (has_left || edited_->is_in_lab)
+        shell_.notice.show_error(concat("The lecture keeps its earlier part: ", replaced.error().text, "."));
     } else if (!has_left && edited_->is_in_lab) {
       shell_.notice.dismiss_notice();
       shell_.notice.add_notice(
@@ -245,19 +247,21 @@ void Lecturer::pass_on_edit(bool is_last) {
   if (has_left) edited_.reset();
 }
 
-Result<void> Lecturer::replace_part(EditedPart& edited) {
-  return shell_.work.read(edited.keys.back()).and_then(item_part).and_then([&](LecturePart changed) {
-    Lecture lecture = open().lecture();
-    LecturePart& part = lecture.parts[edited.position];
-    const std::string default_title = changed.title;
-    if (edited.default_title != part.title) changed.title = part.title;
-    changed.remark = part.remark;
-    changed.has_vote = part.has_vote;
-    part = std::move(changed);
-    return open().edit(std::move(lecture), shell_.work, shell_.now_ms()).map([&] {
-      edited.default_title = default_title;
-    });
-  });
+Result<void> Lecturer::replace_part(EditedPart& edited, bool is_final) {
+  return shell_.work.read(edited.keys.back())
+      .and_then(is_final ? item_part : verbatim_part)
+      .and_then([&](LecturePart changed) {
+        Lecture lecture = open().lecture();
+        LecturePart& part = lecture.parts[edited.position];
+        const std::string default_title = changed.title;
+        if (edited.default_title != part.title) changed.title = part.title;
+        changed.remark = part.remark;
+        changed.has_vote = part.has_vote;
+        part = std::move(changed);
+        return open().edit(std::move(lecture), shell_.work, shell_.now_ms()).map([&] {
+          edited.default_title = default_title;
+        });
+      });
 }
 
 void Lecturer::follow_rename(const std::string& old_key, const std::string& new_key) {

@@ -69,7 +69,7 @@ class Lecturer {
   Result<void> export_handout();
   /// Copies the edited item into its part. With `is_last`, the part then stops following it.
   void pass_on_edit(bool is_last);
-  Result<void> replace_part(EditedPart& edited);
+  Result<void> replace_part(EditedPart& edited, bool is_final);
   /// Returns whether the texts of the built-in lessons are missing, and asks for them if so.
   bool fetch_texts();
 

@@ -165,7 +165,6 @@ TEST_CASE("lecture: a part takes the edits of its lesson when the editor closes"
        {"Put ", "Make a lecture", "Part 1: ", "Change it in the lesson editor", "Step 1", "Title of step 1"})
     shown.press(shown.beginning(start));
   type_text(shown, "New");
-  press_key(shown, ImGuiKey_Enter);
   // A reload would now keep the edit.
   for (const WorkLibrary::Entry* entry : shown.app.work().list())
     if (entry->summary->kind == WorkKind::lecture) CHECK(entry->text.find("New") != std::string::npos);

@@ -17,6 +17,8 @@ LecturePart builtin_part(const BuiltinScenario& builtin);
 Result<LecturePart> run_part(const Run& run);
 /// Returns a part with a copy of an experiment or a lesson of My work.
 Result<LecturePart> item_part(const WorkItem& item);
+/// The same, but a lesson keeps all of its words. That takes more room, and saves playing its story.
+Result<LecturePart> verbatim_part(const WorkItem& item);
 /// The opposite: returns the item in which a run or a lesson of a lecture can be edited.
 Result<WorkItem> part_item(const LecturePart& part);
 
