@@ -59,12 +59,13 @@ Result<void> Lecturer::open(Lecture lecture, const std::string& key) {
 }
 
 Result<void> Lecturer::open_text(std::string_view text, std::optional<LecturePlace> place) {
+  Result<Lecture> lecture = read_lecture(text);
+  if (!lecture) return fail(lecture.error().text);
   pass_on_edit(true);
   // The address of one's own lecture leads back to its item.
   std::string key;
-  Result<Lecture> lecture = read_lecture(text);
   for (const WorkLibrary::Entry* entry : shell_.work.list()) {
-    if (!lecture || !entry->summary || entry->summary->kind != WorkKind::lecture ||
+    if (!entry->summary || entry->summary->kind != WorkKind::lecture ||
         entry->summary->name != lecture->title)
       continue;
     Result<Lecture> own = shell_.work.read(entry->key).and_then(open_saved_lecture);
@@ -72,7 +73,6 @@ Result<void> Lecturer::open_text(std::string_view text, std::optional<LecturePla
     lecture = std::move(own);
     key = entry->key;
   }
-  if (!lecture) return fail(lecture.error().text);
   const bool has_place = place && place->part < lecture->parts.size();
   return open(std::move(*lecture), key).and_then([&] {
     return has_place ? go_to(*place, false) : Result<void>();
@@ -174,10 +174,11 @@ Result<void> Lecturer::go_to(LecturePlace place, bool presents) {
 }
 
 Result<void> Lecturer::edit_part(size_t position) {
-  Result<WorkItem> item = part_item(open().lecture().parts[position]);
+  const LecturePart& part = open().lecture().parts[position];
+  Result<WorkItem> item = part_item(part);
   const Result<LecturePart> untouched = item.and_then(item_part);
   if (!untouched) return unplayable_part(position, untouched.error());
-  edited_ = EditedPart{position, untouched->title};
+  edited_ = EditedPart{position, part, part.title != untouched->title};
   shell_.commands.emplace_back(cmd::OpenWork{item->summary.key, WorkUse::edit});
   item->summary.changed_ms = shell_.now_ms();
   if (shell_.work.find(item->summary.key) == nullptr) shell_.work.put(std::move(*item));
@@ -231,37 +232,38 @@ void Lecturer::pass_on_edit(bool is_last) {
   const bool has_left = is_last || !is_editing;
   const bool has_changed = key != edited_->keys.back() && shell_.work.find(key) != nullptr;
   if (has_changed) edited_->keys.push_back(key);
-  // Deriving a lesson's words plays its whole story, which is too slow for every letter that is typed.
-  if (has_changed || (has_left && !edited_->is_in_lab && edited_->keys.size() > 1)) {
-    if (const Result<void> replaced = replace_part(*edited_, has_left); !replaced) {
-      // A lesson is often unfinished while it is being written.
-      if (has_left || edited_->is_in_lab)
-        shell_.notice.show_error(concat("The lecture keeps its earlier part: ", replaced.error().text, "."));
-    } else if (!has_left && edited_->is_in_lab) {
+  if (edited_->is_in_lab ? has_changed : has_left && edited_->keys.size() > 1) {
+    const Result<void> replaced =
+        shell_.work.read(edited_->keys.back()).and_then(item_part).and_then([&](LecturePart part) {
+          return replace_part(*edited_, std::move(part));
+        });
+    if (!replaced) {
+      // Restore the original lesson, because its last playable version may end in half a word.
+      if (!edited_->is_in_lab && open().lecture().parts[edited_->position].source != edited_->original.source)
+        (void)replace_part(*edited_, edited_->original);
+      shell_.notice.show_error(concat("The lecture keeps its earlier part: ", replaced.error().text,
+                                      ". Your changes are in My work."));
+    } else if (!has_left) {
       shell_.notice.dismiss_notice();
       shell_.notice.add_notice(
           concat("Part ", edited_->position + 1, " of the lecture has this change too."));
       shell_.notice.offer("Back to the lecture", cmd::UseLecture{});
     }
+  } else if (has_changed && runs_.is_editing()) {
+    // A lesson is often unfinished while it is being written, so an error waits until the user leaves.
+    if (Result<LecturePart> part = draft_part(runs_.editor().draft(), *runs_.editor().run()))
+      (void)replace_part(*edited_, std::move(*part));
   }
   if (has_left) edited_.reset();
 }
 
-Result<void> Lecturer::replace_part(EditedPart& edited, bool is_final) {
-  return shell_.work.read(edited.keys.back())
-      .and_then(is_final ? item_part : verbatim_part)
-      .and_then([&](LecturePart changed) {
-        Lecture lecture = open().lecture();
-        LecturePart& part = lecture.parts[edited.position];
-        const std::string default_title = changed.title;
-        if (edited.default_title != part.title) changed.title = part.title;
-        changed.remark = part.remark;
-        changed.has_vote = part.has_vote;
-        part = std::move(changed);
-        return open().edit(std::move(lecture), shell_.work, shell_.now_ms()).map([&] {
-          edited.default_title = default_title;
-        });
-      });
+Result<void> Lecturer::replace_part(const EditedPart& edited, LecturePart part) {
+  if (edited.has_own_title) part.title = edited.original.title;
+  part.remark = edited.original.remark;
+  part.has_vote = edited.original.has_vote;
+  Lecture lecture = open().lecture();
+  lecture.parts[edited.position] = std::move(part);
+  return open().edit(std::move(lecture), shell_.work, shell_.now_ms());
 }
 
 void Lecturer::follow_rename(const std::string& old_key, const std::string& new_key) {

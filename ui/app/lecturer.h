@@ -53,7 +53,8 @@ class Lecturer {
  private:
   struct EditedPart {
     size_t position = 0;
-    std::string default_title;           ///< A part that still has it gets that of its new run.
+    LecturePart original;
+    bool has_own_title = false;          ///< If false, the part takes the title of its new run or lesson.
     const Autosave* autosave = nullptr;  ///< Null until the editor has opened.
     std::vector<std::string> keys = {};  ///< The items that the part has been a copy of, in that order.
     bool is_in_lab = false;
@@ -69,7 +70,7 @@ class Lecturer {
   Result<void> export_handout();
   /// Copies the edited item into its part. With `is_last`, the part then stops following it.
   void pass_on_edit(bool is_last);
-  Result<void> replace_part(EditedPart& edited, bool is_final);
+  Result<void> replace_part(const EditedPart& edited, LecturePart part);
   /// Returns whether the texts of the built-in lessons are missing, and asks for them if so.
   bool fetch_texts();
 

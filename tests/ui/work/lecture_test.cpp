@@ -11,6 +11,7 @@
 #include "tests/ui/layout/layout_faults_of.h"
 #include "ui/screens/lecture/lecture_parts.h"
 #include "ui/screens/lecture/ready_lectures.h"
+#include "work/saved_lecture.h"
 #include "work/saved_run.h"
 #include "work/work_file.h"
 
@@ -153,26 +154,77 @@ TEST_CASE("lecture: a part follows an Undo that restores an earlier run") {
   CHECK(shown_lecture(teacher).lecture().parts.at(0).inputs.journal.find("crash E") != std::string::npos);
 }
 
-TEST_CASE("lecture: a part takes the edits of its lesson when the editor closes") {
-  Shown shown("empty-lab", 0, 1440);
-  shown.choose("Create a lesson from this run");
-  for (const char* label : {"Run to the next committed entry", "Add a step"}) shown.press(label);
-  type_text(shown, "Old");
-  shown.press("Back to the lab");
-  shown.app.navigate_to(Section::work);
-  shown.settle();
-  for (const char* start :
-       {"Put ", "Make a lecture", "Part 1: ", "Change it in the lesson editor", "Step 1", "Title of step 1"})
-    shown.press(shown.beginning(start));
-  type_text(shown, "New");
-  // A reload would now keep the edit.
-  for (const WorkLibrary::Entry* entry : shown.app.work().list())
-    if (entry->summary->kind == WorkKind::lecture) CHECK(entry->text.find("New") != std::string::npos);
-  shown.press("Back to the lab");
-  shown.app.navigate_to(Section::work);
-  shown.settle();
-  shown.press("Open My lecture");
-  CHECK(shown_lecture(shown).lecture().parts.at(0).source.find("New") != std::string::npos);
+/// A lecturer whose lecture has one part: a lesson with one step, titled "Old".
+struct LessonTeacher : Shown {
+  LessonTeacher() : Shown("empty-lab", 0, 1440) {
+    choose("Create a lesson from this run");
+    for (const char* label : {"Run to the next committed entry", "Add a step"}) press(label);
+    type_text(*this, "Old");
+    show_work();
+    for (const char* start : {"Put ", "Make a lecture", "Part 1: "}) press(beginning(start));
+  }
+  void edit_lesson() {
+    for (const char* start : {"Change it in the lesson editor", "Step 1"}) press(beginning(start));
+  }
+  /// Empties a field letter by letter, and then types `text`.
+  void retype(const char* field, const char* text) {
+    press(field);
+    press_key(*this, ImGuiKey_End);
+    for (size_t letters = value(field).size(); letters > 0; --letters) press_key(*this, ImGuiKey_Backspace);
+    type_text(*this, text);
+    REQUIRE(value(field) == text);
+  }
+  void show_work() {
+    press("Back to the lab");
+    app.navigate_to(Section::work);
+    settle();
+  }
+  /// Returns the part as a reload would find it.
+  LecturePart saved_part() {
+    std::vector<LecturePart> parts;
+    for (const WorkLibrary::Entry* entry : app.work().list())
+      if (entry->summary && entry->summary->kind == WorkKind::lecture)
+        parts.push_back(required(app.work().read(entry->key).and_then(open_saved_lecture)).parts.at(0));
+    REQUIRE(parts.size() == 1);
+    return parts[0];
+  }
+};
+
+TEST_CASE("lecture: a part follows its lesson while that is being edited") {
+  LessonTeacher teacher;
+  teacher.edit_lesson();
+  SUBCASE("and keeps the edits when the editor closes") {
+    teacher.retype("Title of step 1", "New");
+    CHECK(teacher.saved_part().source.find("New") != std::string::npos);
+    teacher.show_work();
+  }
+  SUBCASE("also after a damaged link has been refused") {
+    REQUIRE_FALSE(teacher.app.open_lecture("lecture = "));
+    teacher.retype("Title of step 1", "New");
+  }
+  CHECK(teacher.saved_part().source.find("New") != std::string::npos);
+}
+
+TEST_CASE("lecture: a part takes its lesson's new title unless it has a title of its own") {
+  for (const bool has_own_title : {false, true}) {
+    LessonTeacher teacher;
+    if (has_own_title) teacher.retype("Title of this part", "Raft");
+    teacher.edit_lesson();
+    teacher.retype("Lesson title", "Raft elections");
+    const std::string expected = has_own_title ? "Raft" : "Raft elections";
+    CHECK(teacher.saved_part().title == expected);
+    teacher.show_work();
+    CHECK(teacher.saved_part().title == expected);
+  }
+}
+
+TEST_CASE("lecture: a part is restored if its lesson is left unfinished") {
+  LessonTeacher teacher;
+  const LecturePart before = teacher.saved_part();
+  teacher.edit_lesson();
+  teacher.retype("Title of step 1", "");
+  teacher.show_work();
+  CHECK(teacher.saved_part().source == before.source);
 }
 
 TEST_CASE("lecture: the steps of a lesson cost no room until they are edited") {

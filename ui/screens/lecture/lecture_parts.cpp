@@ -90,11 +90,10 @@ void restore_story_words(Scenario& lesson) {
   });
 }
 
-Result<LecturePart> lesson_part(const std::string& text, bool derives_words) {
+Result<LecturePart> lesson_part(const std::string& text) {
   Result<Scenario> lesson = load_edited_scenario(text, "lesson");
   if (!lesson) return fail(lesson.error().text);
   LecturePart part{.kind = PartKind::lesson, .title = part_title(lesson->title), .source = text};
-  if (!derives_words) return part;
   bool is_ambiguous = false;
   visit_story_words(*lesson, [&](ScenarioStep& step, const ScenarioStep* words) {
     is_ambiguous |= step.title == kDerivedWords || step.text == kDerivedWords;
@@ -107,14 +106,6 @@ Result<LecturePart> lesson_part(const std::string& text, bool derives_words) {
     part.is_derived = true;
   }
   return part;
-}
-
-Result<LecturePart> part_of_item(const WorkItem& item, bool derives_words) {
-  return open_saved_run(item).and_then([&](const OpenedRun& opened) {
-    if (!opened.draft) return run_part(*opened.run);
-    return saved_lesson_text(opened).and_then(
-        [&](const std::string& text) { return lesson_part(text, derives_words); });
-  });
 }
 
 /// Asks at the first step since the last action at which the story has a question.
@@ -206,11 +197,15 @@ Result<LecturePart> run_part(const Run& run) {
 }
 
 Result<LecturePart> item_part(const WorkItem& item) {
-  return part_of_item(item, true);
+  return open_saved_run(item).and_then([](const OpenedRun& opened) {
+    return opened.draft ? saved_lesson_text(opened).and_then(lesson_part) : run_part(*opened.run);
+  });
 }
 
-Result<LecturePart> verbatim_part(const WorkItem& item) {
-  return part_of_item(item, false);
+Result<LecturePart> draft_part(const Draft& draft, const Run& run) {
+  return draft.lesson(run).and_then(write_loadable_scenario).map([&](const std::string& text) {
+    return LecturePart{.kind = PartKind::lesson, .title = part_title(draft.title), .source = text};
+  });
 }
 
 Result<WorkItem> part_item(const LecturePart& part) {

@@ -7,6 +7,7 @@
 
 #include "engine/run/run.h"
 #include "lecture/lecture.h"
+#include "lesson/draft.h"
 #include "scenarios/builtin.h"
 #include "work/work_item.h"
 
@@ -17,9 +18,10 @@ LecturePart builtin_part(const BuiltinScenario& builtin);
 Result<LecturePart> run_part(const Run& run);
 /// Returns a part with a copy of an experiment or a lesson of My work.
 Result<LecturePart> item_part(const WorkItem& item);
-/// The same, but a lesson keeps all of its words. That takes more room, and saves playing its story.
-Result<LecturePart> verbatim_part(const WorkItem& item);
-/// The opposite: returns the item in which a run or a lesson of a lecture can be edited.
+/// Returns a part with the full text of a lesson that is being edited. item_part() gives a smaller one, but
+/// reopens the run and tells its story, which is too slow for every keystroke.
+Result<LecturePart> draft_part(const Draft& draft, const Run& run);
+/// Returns the item in which a run or a lesson of a lecture can be edited.
 Result<WorkItem> part_item(const LecturePart& part);
 
 /// Returns the lesson of a part that is not a slide. `builtins` are all_builtins(), with the texts that have
