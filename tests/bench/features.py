@@ -76,6 +76,15 @@ def measure(command: Path, arguments: list[str], directory: Path) -> Cost:
     return Cost(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024, problem)
 
 
+def measure_feature(command: Path, feature: str, directory: Path) -> Cost:
+    """Measures one feature. If writing its input fails, returns that failure instead."""
+    if feature in INPUTS:
+        writing = measure_feature(command, INPUTS[feature], directory)
+        if writing.problem:
+            return writing
+    return measure(command, FEATURES[feature].split(), directory)
+
+
 def ratio(one: Cost, other: Cost) -> str:
     return "-" if one.problem or other.problem else f"{one.seconds / max(other.seconds, 0.001):.2f}"
 
@@ -96,7 +105,7 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as scratch:
         for protocol in PROTOCOLS:
             for workload, script in WORKLOADS.items():
-                for feature, arguments in FEATURES.items():
+                for feature in FEATURES:
                     name = f"{protocol}, {workload}, {feature}"
                     if not re.search(options.rows, name):
                         continue
@@ -106,9 +115,7 @@ def main() -> int:
                         directory.mkdir(exist_ok=True)
                         scenario = f'protocols = ["{protocol}"]\n{CLUSTER.format(seconds=seconds)}{script}'
                         (directory / "run.toml").write_text(scenario)
-                        if feature in INPUTS:
-                            measure(command.resolve(), FEATURES[INPUTS[feature]].split(), directory)
-                        costs.append(measure(command.resolve(), arguments.split(), directory))
+                        costs.append(measure_feature(command.resolve(), feature, directory))
                     has_failed |= any(cost.problem for cost in costs[:2])
                     paired = f"  {costs[2]} {ratio(costs[1], costs[2]):>6}" if options.against else ""
                     print(f"{name:38}{costs[0]}  {costs[1]} {ratio(costs[1], costs[0]):>7}{paired}", flush=True)
