@@ -32,10 +32,10 @@ class LongRun {
                         concat("for ", in_quotes(ledger_.entry(entry).label), ", ", accepts.error().text)}};
       }
       if (!*accepts) continue;
-      const bool probes = &entry == &entries.back() || answer_bytes > kMaxAnswerBytes ||
-                          (checks == SnapshotChecks::spaced && index == next_probe);
-      if (std::optional<Finding> finding = apply(index, entry, probes)) return {std::move(finding)};
       const bool was_full = answer_bytes > kMaxAnswerBytes;
+      const bool probes =
+          &entry == &entries.back() || was_full || (checks == SnapshotChecks::spaced && index == next_probe);
+      if (std::optional<Finding> finding = apply(index, entry, probes)) return {std::move(finding)};
       answer_bytes += ledger_.at(index)->answer.size();
       if (!probes) continue;
       LogIndex bytes = 0;
