@@ -156,11 +156,19 @@ class CodedReplica : public Replica<T> {
   }
 
  protected:
+  /// Returns whether a request may have got or lost its place in the log since the last call. That takes a write or a new request.
+  template <class Request>
+  bool may_have_new_places(const std::vector<Request>& waiting) {
+    const std::pair<uint64_t, uint64_t> now(server_.written(), waiting.empty() ? 0 : waiting.back().number);
+    return std::exchange(placed_, now) != now;
+  }
+
   Server server_;
   TimeUs tick_us_;
   bool explains_;
 
  private:
+  std::pair<uint64_t, uint64_t> placed_;  ///< The newest write and the newest request, at the last call of may_have_new_places().
   mutable D durable_;
   Letters<M> letters_;
 };

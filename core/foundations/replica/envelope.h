@@ -71,6 +71,8 @@ class Letters {
  private:
   static constexpr size_t kUsual = 4;  ///< one for each of a few peers
   static constexpr size_t kMostSpares = 8;
+  /// The memory of a larger burst is freed, because each checkpoint of a simulation would keep it.
+  static constexpr size_t kMaxSpareCapacity = 512;
   struct Own;
   struct Spares {
     uint32_t holders = 0;
@@ -85,7 +87,7 @@ class Letters {
       std::unique_ptr<Own> self(this);
       const CountedRef<Spares> spares = std::move(home);
       messages.clear();
-      if (spares->count < kMostSpares) spares->blocks[spares->count++] = std::move(self);
+      if (spares->count < kMostSpares && messages.capacity() <= kMaxSpareCapacity) spares->blocks[spares->count++] = std::move(self);
     }
   };
 

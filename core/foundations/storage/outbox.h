@@ -55,6 +55,9 @@ struct Outbox {
       out.push_back(std::move(next.message));
       return true;
     });
+    // The memory of a burst is freed, because each checkpoint of a simulation would keep it.
+    constexpr size_t kMaxSpareCapacity = 512;
+    if (waiting.capacity() > kMaxSpareCapacity && waiting.empty()) waiting = std::vector<Waiting>();
   }
 
   void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(at_once, waiting)); }

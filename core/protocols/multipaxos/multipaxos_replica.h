@@ -105,7 +105,7 @@ class BasicMultiPaxosReplica final
   Result<uint64_t> read() override { return server_.read(); }
   void take(Output<T>& out) override {
     Base::take(out);
-    if (this->explains_) tell_placed(out.news);
+    if (this->explains_ && this->may_have_new_places(server_.requests())) tell_placed(out.news);
     server_.take_settled(out.news);
   }
   Facts facts() const override {

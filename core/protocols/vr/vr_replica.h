@@ -93,7 +93,7 @@ class VrReplica final : public CodedReplica<Command, VrReplica, vr::Vr, vr::Mess
   Result<uint64_t> propose(const Command& entry) override { return server_.propose(entry); }
   void take(Output<Command>& out) override {
     CodedReplica::take(out);
-    if (explains_) tell_placed(out.news);
+    if (explains_ && may_have_new_places(server_.waiting())) tell_placed(out.news);
     server_.take_settled(out.news);
   }
   Facts facts() const override {
@@ -141,7 +141,7 @@ class VrReplica final : public CodedReplica<Command, VrReplica, vr::Vr, vr::Mess
   void tell_placed(std::vector<News<Command>>& news) const {
     const auto& waiting = server_.waiting();
     if (waiting.size() > kMostPlaced) return;
-    const size_t before = news.size();
+    const auto before = static_cast<std::ptrdiff_t>(news.size());
     for (const vr::Vr::Waiting& request : waiting) {
       News<Command>& one = news.emplace_back();
       one.number = request.number;
@@ -151,11 +151,12 @@ class VrReplica final : public CodedReplica<Command, VrReplica, vr::Vr, vr::Mess
     for (LogIndex index = std::max(server_.values().commit, log.gone()) + 1; index <= log.length(); ++index) {
       const vr::Operation& operation = *log.at(index);
       if (operation.origin.server != server_.config().id || operation.origin.incarnation != server_.values().starts) continue;
-      for (size_t i = before; i < news.size(); ++i)
-        if (news[i].number == operation.origin.number) {
-          news[i].index = index;
-          news[i].ballot = epoch_of(operation.view, server_.config().members);
-        }
+      // The requests are in the order of their numbers.
+      const auto one = std::lower_bound(news.begin() + before, news.end(), operation.origin.number,
+                                        [](const News<Command>& placed, uint64_t wanted) { return placed.number < wanted; });
+      if (one == news.end() || one->number != operation.origin.number) continue;
+      one->index = index;
+      one->ballot = epoch_of(operation.view, server_.config().members);
     }
   }
 };

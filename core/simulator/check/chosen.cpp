@@ -47,9 +47,12 @@ void ChosenLog::look(const World& world) {
   if (host == nullptr) return;
   const auto position = static_cast<size_t>(host - world.hosts().data());
   Server& server = servers_[position];
-  // Most events neither finish a write nor decide anything. Instant disks have no versions, and marks change what certificates prove.
-  const bool is_unchanged = std::exchange(server.disk_version, host->disk.version()) == host->disk.version() && host->server &&
-                            host->facts.decided <= server.decided() && world.config().disk.max_us != 0 && !world.config().disk.values_first &&
+  // Most events neither finish a write nor decide anything. Marks change what certificates prove.
+  const bool has_same_disk = std::exchange(server.disk_version, host->disk.version()) == host->disk.version();
+  const bool has_same_write = std::exchange(server.write, host->scheduled_write) == host->scheduled_write;
+  // Instant disks have no versions. Their writes are worth watching where a look visits every undecided slot.
+  const bool has_same_log = world.config().disk.max_us != 0 ? !world.config().disk.values_first : has_same_write && world.traits().has_gaps;
+  const bool is_unchanged = has_same_disk && has_same_log && host->server && host->facts.decided <= server.decided() &&
                             world.traits().has_log && world.marked() == 0;
   if (!is_unchanged) look_at(world, position);
 }

@@ -77,6 +77,7 @@ class ChosenLog {
   struct Server {
     AcceptedLog accepted;
     uint64_t disk_version = 0;      ///< SimDisk::version() at the last look
+    uint64_t write = 0;             ///< SimHost::scheduled_write at the last look
     MemorySequence<Learnt> learnt;  ///< both ascend
     LogIndex decided() const { return learnt.length() == 0 ? 0 : learnt.at(learnt.length()).decided; }
   };

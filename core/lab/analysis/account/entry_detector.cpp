@@ -63,6 +63,9 @@ void EntryDetector::conclude(const ClusterChange& change, const Epoch& leader, M
   const auto observe_log = [&](ServerId id) {
     const ServerFacts* running = change.running(id);
     const ServerFacts server = running != nullptr ? *running : facts.server(id);
+    // A log with gaps is compared slot by slot, which is worth it only after a write.
+    const bool has_same_write = std::exchange(logs_[id].write, server.write) == server.write;
+    if (has_same_write && server.write != 0 && !step.is_action && facts.world()->traits().has_gaps) return;
     observe_losses(change, server, found, logs);
     observe_prefix(change, server, logs);
     observe_additions(change, server, found, logs);

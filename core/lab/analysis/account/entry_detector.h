@@ -30,6 +30,7 @@ class EntryDetector {
     LogIndex decided = 0;
     uint64_t last_decided = 0;  ///< The identity of that entry, if it is known.
     LogIndex compacted = 0;
+    uint64_t write = 0;  ///< ServerFacts::write
     std::map<LogIndex, HeldEntry> entries;
   };
   struct FollowedEntry {

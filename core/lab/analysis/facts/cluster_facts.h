@@ -27,6 +27,7 @@ struct ServerFacts {
   DiskFacts disk = {};
   Epoch accepted = {};     ///< The epoch in which it has accepted its leader's log.
   bool is_paused = false;  ///< It counts as running.
+  uint64_t write = 0;      ///< The number of its newest disk write since it started, or 0 in a recording.
 };
 
 struct EntryName {

@@ -33,7 +33,8 @@ ServerFacts SimulatedFacts::server(ServerId id) const {
           is_running ? host->server->aims() : Aims{},
           host->storage().facts(),
           host->storage().accepted().ballot,
-          host->status == ServerStatus::paused};
+          host->status == ServerStatus::paused,
+          host->scheduled_write};
 }
 
 uint64_t SimulatedFacts::identity(ServerId id, LogIndex index) const {

@@ -96,8 +96,10 @@ void SimulatedReplay::released(const FlightInfo& flight, const Envelope& message
 
 MessageFacts SimulatedReplay::land(const FlightInfo& flight) {
   std::vector<MessageFacts>& all = memory_.in_flight;
+  const auto is_it = [&](const MessageFacts& one) { return one.id == flight.id; };
+  // A message that is lost at once is the last, and one that arrives is among the first.
   const auto found =
-      std::find_if(all.begin(), all.end(), [&](const MessageFacts& one) { return one.id == flight.id; });
+      !all.empty() && is_it(all.back()) ? all.end() - 1 : std::find_if(all.begin(), all.end(), is_it);
   MessageFacts message{flight.id, flight.from, flight.to, flight.sent_us};
   if (found != all.end()) {
     message = *found;
