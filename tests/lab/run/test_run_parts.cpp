@@ -1,11 +1,13 @@
 // The parts of a Run, each without the others.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <vector>
 
 #include "engine/run/run.h"
 #include "protocols.h"
 #include "tests/lab/fixture.h"
+#include "tests/required.h"
 
 namespace paxoscope::test {
 namespace {
@@ -52,6 +54,23 @@ TEST_CASE("run parts: checkpoints stay bounded and evenly spaced") {
   CHECK(checkpoints.at_or_before(kFull).world.event() == 2 * kInterval);
   checkpoints.truncate(0);
   CHECK(checkpoints.size() == 1);
+}
+
+TEST_CASE("run parts: a burst of lost messages gets few arrows, and all others get theirs") {
+  Scenario scenario = required(load_scenario(
+      "title = 'T'\nduration = '4s'\n[cluster]\nservers = 5\nfirst_leader = 'A'\n"
+      "[[client]]\nserver = 'A'\nloop = 'open'\nevery = '10ms'\noutstanding = 64\nstay = true\n"
+      "[[step]]\nat = '200ms'\ndo = 'partition A,B|C|D|E'\n",
+      "burst"));
+  Simulation simulation(*find_protocol("multipaxos"), std::move(scenario), {});
+  simulation.seek(UINT64_MAX);
+  const Timeline& timeline = simulation.timeline();
+  std::vector<size_t> lost(timeline.last_event + 1);
+  for (const ArrowRecord& arrow : timeline.arrows) lost[arrow.sent_event] += arrow.fate == MessageFate::lost;
+  CHECK(*std::max_element(lost.begin(), lost.end()) == TimelineBuilder::kMaxBurstArrows);
+  CHECK(timeline.arrows.back().message_id > timeline.arrows.size());
+  for (const OriginRecord& origin : timeline.origins)
+    if (origin.kind == EventKind::delivery) REQUIRE(timeline.arrow(origin.message_id) != nullptr);
 }
 
 TEST_CASE("run parts: a simulation's revision changes only when events are discarded") {

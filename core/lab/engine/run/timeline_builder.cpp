@@ -106,6 +106,10 @@ void TimelineBuilder::measure(const ArrowRecord& arrow) {
 }
 
 void TimelineBuilder::message_ended(uint64_t message_id, MessageFate fate) {
+  std::vector<ArrowRecord>& all = timeline_.arrows;
+  if (fate == MessageFate::lost && all.size() > sizes_before_.back()[arrows] + kMaxBurstArrows &&
+      all.back().message_id == message_id && all.back().released_event == 0)
+    return all.pop_back();
   const int position = arrow_position(message_id);
   if (position < 0) return;
   ArrowRecord& arrow = timeline_.arrows[static_cast<size_t>(position)];

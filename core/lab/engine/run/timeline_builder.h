@@ -11,6 +11,10 @@ namespace paxoscope {
 
 class TimelineBuilder {
  public:
+  /// Once an event has this many arrows, those of its messages that are lost at once get none. They would be drawn on top of
+  /// the others, and a Multi-Paxos leader without a quorum resends thousands of Accepts over its cut links at every timeout.
+  static constexpr size_t kMaxBurstArrows = 128;
+
   TimelineBuilder() { timeline_.longest_flight_us = 0; }
   const Timeline& timeline() const { return timeline_; }
 
