@@ -1,53 +1,28 @@
 #include "view/line_recorder.h"
 
+#include <span>
 #include <utility>
 
 namespace paxoscope {
 namespace {
 
-std::optional<CodePosition> position_in(const PseudoCode& code, uint32_t handler, std::string_view id) {
-  const std::vector<CodeLine>& lines = code.handlers[handler].lines;
-  for (uint32_t line = 0; line < lines.size(); ++line)
-    if (lines[line].answers_to(id)) return CodePosition{handler, line};
-  return std::nullopt;
-}
+using Candidates = std::span<const NamedPosition>;
 
-/// Returns, for each reported line, its place in each handler that has one. It reads the listing only once.
-std::vector<std::vector<CodePosition>> positions_of(const PseudoCode& code,
-                                                    const std::vector<ExecutedLine>& reported) {
-  std::vector<std::vector<CodePosition>> positions(reported.size());
-  // Most statements are ruled out by the length of their id alone.
-  const auto length_bit = [](const std::string& id) { return uint64_t{1} << (id.size() % 64); };
-  uint64_t lengths = 0;
-  for (const ExecutedLine& line : reported) lengths |= length_bit(line.id);
-  for (uint32_t handler = 0; handler < code.handlers.size() && !reported.empty(); ++handler) {
-    const std::vector<CodeLine>& lines = code.handlers[handler].lines;
-    for (uint32_t line = 0; line < lines.size(); ++line) {
-      const CodeLine& statement = lines[line];
-      if (statement.kind != CodeLineKind::statement) continue;
-      const bool is_plain = !statement.id.starts_with('!') && statement.id.find('|') == std::string::npos;
-      if (is_plain && (lengths & length_bit(statement.id)) == 0) continue;
-      for (size_t i = 0; i < reported.size(); ++i) {
-        if (is_plain ? statement.id != reported[i].id : !statement.answers_to(reported[i].id)) continue;
-        if (positions[i].empty() || positions[i].back().handler != handler)
-          positions[i].push_back({handler, line});
-      }
-    }
-  }
-  return positions;
+std::optional<CodePosition> position_in(Candidates candidates, uint32_t handler) {
+  for (const NamedPosition& candidate : candidates)
+    if (candidate.position.handler == handler) return candidate.position;
+  return std::nullopt;
 }
 
 /// Chooses where the line at `index` ran. A hook that several handlers share belongs to the handler of the
 /// nearest unshared line, looking back first. Returns nothing if none of its handlers ran.
-std::optional<CodePosition> choose_position(const std::vector<std::vector<CodePosition>>& candidates,
-                                            size_t index) {
-  const std::vector<CodePosition>& own = candidates[index];
-  if (own.size() == 1) return own.front();
+std::optional<CodePosition> choose_position(const std::vector<Candidates>& candidates, size_t index) {
+  const Candidates own = candidates[index];
+  if (own.size() == 1) return own.front().position;
   for (size_t step = 1; !own.empty() && step < candidates.size(); ++step) {
-    const std::vector<CodePosition>& other = candidates[step <= index ? index - step : step];
+    const Candidates other = candidates[step <= index ? index - step : step];
     if (other.size() != 1) continue;
-    for (const CodePosition position : own)
-      if (position.handler == other.front().handler) return position;
+    if (const auto position = position_in(own, other.front().position.handler)) return position;
   }
   return std::nullopt;
 }
@@ -59,9 +34,10 @@ std::vector<ExecutedLine> LineRecorder::take() {
 }
 
 std::vector<ExecutedLine> locate_lines(const PseudoCode& code, std::vector<ExecutedLine> reported) {
-  const std::vector<std::vector<CodePosition>> candidates = positions_of(code, reported);
+  std::vector<Candidates> candidates(reported.size());
+  for (size_t i = 0; i < reported.size(); ++i) candidates[i] = code.statements_named(reported[i].id);
   std::vector<ExecutedLine> located;
-  located.reserve(reported.size());
+  located.reserve(2 * reported.size());
   for (size_t i = 0; i < reported.size(); ++i) {
     const std::optional<CodePosition> position = choose_position(candidates, i);
     if (!position) continue;
@@ -77,7 +53,7 @@ std::vector<ExecutedLine> locate_lines(const PseudoCode& code, std::vector<Execu
     }
     located.push_back(std::move(line));
     if (branch.id.empty()) continue;
-    if (const auto taken = position_in(code, position->handler, branch.id)) {
+    if (const auto taken = position_in(code.statements_named(branch.id), position->handler)) {
       branch.position = *taken;
       located.push_back(std::move(branch));
     }

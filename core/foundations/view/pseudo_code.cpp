@@ -1,9 +1,11 @@
 #include "view/pseudo_code.h"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "base/assert.h"
+#include "base/sort_items.h"
 #include "base/text.h"
 #include "base/words.h"
 #include "replica/protocol_info.h"
@@ -127,6 +129,11 @@ Result<void> add_code_line(PseudoCode& code, std::string_view row) {
     for (const CodeLine& other : lines) line.number = std::max(line.number, other.number);
     ++line.number;
   }
+  const CodePosition position{static_cast<uint32_t>(code.handlers.size() - 1),
+                              static_cast<uint32_t>(lines.size())};
+  if (line.kind == CodeLineKind::statement) code.index.push_back({line.id, position});
+  for (const std::string_view hook : line.hooks())
+    if (hook != line.id) code.index.push_back({std::string(hook), position});
   lines.push_back(std::move(line));
   return {};
 }
@@ -175,11 +182,7 @@ std::vector<std::string_view> CodeLine::hooks() const {
 }
 
 bool CodeLine::answers_to(std::string_view name) const {
-  if (kind != CodeLineKind::statement) return false;
-  // A search asks many statements, so most of them are ruled out without a split.
-  if (id.size() <= name.size()) return id == name;
-  if (!id.starts_with('!') && id.find('|') == std::string::npos) return false;
-  if (id.find(name) == std::string::npos) return false;
+  if (kind == CodeLineKind::statement && id == name) return true;
   const std::vector<std::string_view> names = hooks();
   return std::find(names.begin(), names.end(), name) != names.end();
 }
@@ -191,16 +194,19 @@ bool CodeLine::negates(std::string_view hook) const {
   return false;
 }
 
+std::span<const NamedPosition> PseudoCode::statements_named(std::string_view name) const {
+  const auto first = std::partition_point(index.begin(), index.end(),
+                                          [&](const NamedPosition& one) { return one.name < name; });
+  auto last = first;
+  while (last != index.end() && last->name == name) ++last;
+  return {std::to_address(first), std::to_address(last)};
+}
+
 const CodeLine* PseudoCode::find(std::string_view id, CodePosition* position) const {
-  for (uint32_t handler = 0; handler < handlers.size(); ++handler) {
-    const std::vector<CodeLine>& lines = handlers[handler].lines;
-    for (uint32_t line = 0; line < lines.size(); ++line) {
-      if (!lines[line].answers_to(id)) continue;
-      if (position != nullptr) *position = {handler, line};
-      return &lines[line];
-    }
-  }
-  return nullptr;
+  const std::span<const NamedPosition> named = statements_named(id);
+  if (named.empty()) return nullptr;
+  if (position != nullptr) *position = named.front().position;
+  return &at(named.front().position);
 }
 
 Result<PseudoCode> parse_pseudo_code(std::string_view text, std::string_view features) {
@@ -226,6 +232,7 @@ Result<PseudoCode> parse_pseudo_code(std::string_view text, std::string_view fea
       return fail(
           concat("pseudo-code line ", number, ", ", quote(trim_spaces(row)), ": ", added.error().text));
   }
+  sort_items(code.index, [](const NamedPosition& a, const NamedPosition& b) { return a.name < b.name; });
   return code;
 }
 

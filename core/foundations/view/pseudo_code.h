@@ -25,6 +25,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -80,9 +81,18 @@ struct CodePosition {
   bool operator==(const CodePosition&) const = default;
 };
 
+/// A statement under its id, or under one of its hooks.
+struct NamedPosition {
+  std::string name;
+  CodePosition position;
+};
+
 struct PseudoCode {
   std::vector<CodeHandler> handlers;
+  std::vector<NamedPosition> index;  ///< Sorted by name, then by position. parse_pseudo_code() fills it.
 
+  /// Returns the statements with this id or hook, of which each handler has at most one.
+  std::span<const NamedPosition> statements_named(std::string_view name) const;
   const CodeLine& at(CodePosition position) const { return handlers[position.handler].lines[position.line]; }
   /// Returns the first line of the first statement with this id or hook, or null. Sets `*position` if it is
   /// given.
