@@ -1,5 +1,6 @@
 #include "base/plain_line.h"
 
+#include <algorithm>
 #include <cstdint>
 
 #include "base/hex.h"
@@ -39,8 +40,15 @@ std::string plain_line(std::string_view text) {
 }
 
 std::string json_string_literal(std::string_view text) {
-  std::string literal = "\"";
-  while (!text.empty()) {
+  const auto is_plain = [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; };
+  std::string literal;
+  literal.reserve(text.size() + 2);
+  literal += '"';
+  while (true) {
+    const auto plain = static_cast<size_t>(std::find_if_not(text.begin(), text.end(), is_plain) - text.begin());
+    literal += text.substr(0, plain);
+    text.remove_prefix(plain);
+    if (text.empty()) break;
     const ExportedCharacter character = take_exported_character(text);
     if (character.code == '"' || character.code == '\\') literal += '\\';
     if (character.code == '\n')

@@ -22,8 +22,13 @@ void show_down(ServerView& view) {
 
 void show_log_variable(ServerView& view, std::string variable, bool durable) {
   std::string entries;
-  for (const LogCell& cell : view.cells)
-    if (cell.epoch) append_item(entries, " ", ballot_name(view.names, cell.epoch));
+  Epoch named;
+  std::string name;
+  for (const LogCell& cell : view.cells) {
+    if (!cell.epoch) continue;
+    if (std::exchange(named, cell.epoch) != cell.epoch) name = ballot_name(view.names, cell.epoch);
+    append_item(entries, " ", name);
+  }
   if (entries.empty()) entries = view.log_length == 0 ? "empty" : concat("length ", view.log_length);
   view.details.push_back({.name = kLogField,
                           .value = text_value(std::move(entries)),

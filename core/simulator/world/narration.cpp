@@ -319,7 +319,9 @@ class Narrator {
 
   std::optional<FieldValue> evaluate(std::string_view expression) const {
     // The operators that bind least come first. "a - b + c" therefore means (a - b) + c.
-    for (const std::string_view symbol : {" = ", " < ", " > ", " + ", " - "}) {
+    static constexpr std::string_view kOperators[] = {" = ", " < ", " > ", " + ", " - "};
+    for (const std::string_view symbol : kOperators) {
+      if (expression.find(symbol[1]) == kNowhere) continue;
       const size_t at = find_outermost(expression, symbol);
       if (at == kNowhere) continue;
       const std::optional<FieldValue> left = evaluate(expression.substr(0, at));

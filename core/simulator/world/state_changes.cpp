@@ -142,6 +142,7 @@ ServerView inspect_server(const World::Host& host, const std::vector<std::string
   ServerView view;
   view.id = host.id;
   view.names = names;
+  view.cells.reserve(kInspectedEntries);
   const LogIndex length = host.facts.length;
   host.server->describe({length > kInspectedEntries ? length - kInspectedEntries + 1 : 1, kInspectedEntries},
                         view);
@@ -216,12 +217,15 @@ std::vector<NoteView> explain_changes(const ServerView& before, const ServerView
 }
 
 std::vector<NoteView> explain_changes(const World& before, const World& after, const EventTrace& event,
-                                      const std::vector<std::string>& names) {
+                                      const std::vector<std::string>& names, InspectedServers& known) {
   const World::Host* was = before.host(after.touched());
   const World::Host* is = after.host(after.touched());
   // A crash or a restart is an action, and the inspector lists what it discards.
   if (was == nullptr || is == nullptr || !was->server || !is->server) return {};
-  return explain_changes(inspect_server(*was, names), inspect_server(*is, names), event);
+  ServerView& view = known[is->id];
+  if (view.id == 0) view = inspect_server(*was, names);
+  const ServerView old = std::exchange(view, inspect_server(*is, names));
+  return explain_changes(old, view, event);
 }
 
 }  // namespace paxoscope

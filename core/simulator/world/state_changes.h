@@ -4,6 +4,7 @@
 // bookkeeping in between. They are only displayed, so they never affect a run.
 #pragma once
 
+#include <map>
 #include <span>
 #include <vector>
 
@@ -32,8 +33,12 @@ struct EventTrace {
 /// as counters that only the inspector shows, get a note only if the server would otherwise have none.
 std::vector<NoteView> explain_changes(const ServerView& before, const ServerView& after,
                                       const EventTrace& event);
-/// The same for the server at which the last event of `after` happened.
+
+/// Results of inspect_server(), by address.
+using InspectedServers = std::map<ServerId, ServerView>;
+/// The same for the server at which the last event of `after` happened. `known` has some of the servers of
+/// `before`, which spares inspecting them. Unless the event is an action, it then holds for `after`.
 std::vector<NoteView> explain_changes(const World& before, const World& after, const EventTrace& event,
-                                      const std::vector<std::string>& names = {});
+                                      const std::vector<std::string>& names, InspectedServers& known);
 
 }  // namespace paxoscope

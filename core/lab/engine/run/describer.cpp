@@ -5,6 +5,7 @@
 #include <memory>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/text.h"
@@ -42,13 +43,13 @@ void add_client_activity(const World& before, const World& after, EventParts& pa
 
 /// Plays the event after `state`, whose world equals `before`, and returns all that was seen of it.
 EventParts replay_parts(const Simulation& simulation, const CodeTrace& code, const World& before,
-                        RunState& state, const std::vector<std::string>& names) {
+                        RunState& state, const std::vector<std::string>& names, InspectedServers& inspected) {
   const Protocol<Command>& protocol = simulation.protocol();
   EventParts parts;
   parts.names = names;
   const std::vector<ExecutedLine> lines = code.replay(state, &parts);
   parts.change_notes = explain_changes(
-      before, state.world, {code.pseudo_code(), protocol.info().rules, lines, parts.notes}, names);
+      before, state.world, {code.pseudo_code(), protocol.info().rules, lines, parts.notes}, names, inspected);
   if (const World::Flight* flight = before.flight(parts.info.message_id))
     parts.arrived = describe_with_names(protocol, flight->info, flight->message, names);
   add_client_activity(before, state.world, parts);
@@ -211,7 +212,8 @@ const Describer::ReplayedEvent& Describer::current_event() const {
 
 Describer::ReplayedEvent Describer::replay(RunState& state) const {
   ReplayedEvent replayed{state.world.event() + 1, state};
-  replayed.parts = replay_parts(simulation_, code_, replayed.before->world, state, names_);
+  InspectedServers inspected;
+  replayed.parts = replay_parts(simulation_, code_, replayed.before->world, state, names_, inspected);
   return replayed;
 }
 
@@ -277,24 +279,30 @@ EventView Describer::event(const std::vector<std::string>& names) const {
   const RunState& after = simulation_.state();
   if (quotes_whole_state(simulation_))
     return complete(describe_without_flights(after.world, kNoEntries, names), kNoEntries).event;
-  // A trace asks for every event once, so nothing is cached, and the state is described only in outline.
-  const RunState before = simulation_.previous_state();
+  // A trace asks for every event once and in order, and needs the state only in outline.
+  validate_caches(names);
+  if (std::exchange(inspected_event_, simulation_.event()) + 1 != simulation_.event()) inspected_.clear();
+  const RunState& before = simulation_.previous_state();
   RunState replayed = before;
-  const EventParts parts = replay_parts(simulation_, code_, before.world, replayed, names);
+  const EventParts parts = replay_parts(simulation_, code_, before.world, replayed, names, inspected_);
   EventView event = describe_event(parts, describe_outline(after.world, names));
   add_global_outcomes(event, before, after, names);
   add_timer_cause(simulation_, parts, before.world, event);
   return event;
 }
 
+void Describer::validate_caches(const std::vector<std::string>& names) const {
+  if (revision_ == simulation_.revision() && names_ == names) return;
+  names_ = names;
+  revision_ = simulation_.revision();
+  replayed_.reset();
+  before_crash_.clear();
+  inspected_.clear();
+}
+
 Observation Describer::complete(Observation seen, const LogWindow& window) const {
   const std::vector<std::string> names = seen.names;
-  if (revision_ != simulation_.revision() || names_ != names) {
-    names_ = names;
-    revision_ = simulation_.revision();
-    replayed_.reset();
-    before_crash_.clear();
-  }
+  validate_caches(names);
   const RunState& state = simulation_.state();
   const ReplayedEvent& replayed = current_event();
   if (replayed.before)

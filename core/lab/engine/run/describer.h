@@ -10,6 +10,7 @@
 #include "engine/run/code_trace.h"
 #include "engine/run/simulation.h"
 #include "view/observation.h"
+#include "world/state_changes.h"
 
 namespace paxoscope {
 
@@ -33,6 +34,8 @@ class Describer {
 
   /// Adds the event and everything that depends on earlier events to a description of the current state.
   [[nodiscard]] Observation complete(Observation seen, const LogWindow& window) const;
+  /// Empties the caches if they are for other names, or for events that have been discarded.
+  void validate_caches(const std::vector<std::string>& names) const;
   const ReplayedEvent& current_event() const;
   /// Plays the event after `state`, which becomes the state after it.
   [[nodiscard]] ReplayedEvent replay(RunState& state) const;
@@ -48,6 +51,8 @@ class Describer {
   mutable std::vector<std::string> names_;  ///< The names in the caches below.
   mutable std::optional<ReplayedEvent> replayed_;
   mutable std::map<uint64_t, ServerView> before_crash_;  ///< By the event of a crash: the server before it.
+  mutable uint64_t inspected_event_ = 0;
+  mutable InspectedServers inspected_;  ///< After that event.
 };
 
 }  // namespace paxoscope

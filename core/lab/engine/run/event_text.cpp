@@ -260,12 +260,13 @@ std::string cause_text_of(const EventParts& parts, const Observation& after) {
 void explain_event(EventParts& parts, const World& before, const World& after, const PseudoCode& code,
                    std::span<const ExecutedLine> lines) {
   if (!parts.arrived && is_performed(parts.info)) parts.arrived = message_named_by(parts.info.action, before, parts.names);
-  const std::vector<const World::Flight*> flights = after.flights();
-  for (const MessageView& message : parts.sent)
-    if (message.tray == TrayState::sent &&
-        std::none_of(flights.begin(), flights.end(),
-                     [&](const World::Flight* flight) { return flight->info.id == message.id; }))
+  const auto flights = parts.sent.empty() ? std::vector<const World::Flight*>() : after.flights();
+  for (const MessageView& message : parts.sent) {
+    const auto flight = std::partition_point(flights.begin(), flights.end(),
+                                             [&](const World::Flight* one) { return one->info.id < message.id; });
+    if (message.tray == TrayState::sent && (flight == flights.end() || (*flight)->info.id != message.id))
       parts.lost.push_back(message);
+  }
 
   const World::Host* host = after.host(after.touched());
   const bool takes_step = host != nullptr && host->status == ServerStatus::up && !parts.moment &&

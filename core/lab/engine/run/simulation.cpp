@@ -103,11 +103,17 @@ bool Simulation::at_end() const {
 void Simulation::go_to(uint64_t event) {
   if (event == this->event()) return;
   PAXO_ASSERT(event <= last_event());
-  if (event == this->event() + 1) previous_ = state_;
+  const bool is_next = event == this->event() + 1;
+  if (is_next) previous_ = state_;
   if (event == last_event()) {
     PAXO_ASSERT(tip_.has_value());
     state_ = std::move(*tip_);
     tip_.reset();
+    return;
+  }
+  if (is_next) {
+    const bool replayed = replay(state_);
+    PAXO_ASSERT(replayed && tip_.has_value());
     return;
   }
   RunState target = state_at(event);
@@ -153,9 +159,10 @@ RunState Simulation::state_at(uint64_t event) const {
   return state;
 }
 
-RunState Simulation::previous_state() const {
+const RunState& Simulation::previous_state() const {
   PAXO_ASSERT(event() > 0);
-  return previous_ && previous_->world.event() + 1 == event() ? *previous_ : state_at(event() - 1);
+  if (!previous_ || previous_->world.event() + 1 != event()) return previous_.emplace(state_at(event() - 1));
+  return *previous_;
 }
 
 bool Simulation::replay(RunState& copy, EventParts* parts) const {

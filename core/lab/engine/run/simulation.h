@@ -77,8 +77,8 @@ class Simulation {
 
   // --- replaying on copies
   [[nodiscard]] RunState state_at(uint64_t event) const;
-  /// Returns the state before the current event, which must not be event 0.
-  [[nodiscard]] RunState previous_state() const;
+  /// Returns the state before the current event, which must not be event 0. It is valid until the next move.
+  [[nodiscard]] const RunState& previous_state() const;
   /// Plays the next event on `copy`, a state of this simulation. Returns false at the end of the run.
   bool replay(RunState& copy, EventParts* parts = nullptr) const;
   /// Does the same, and returns what kind of event it was. It continues after the scenario's end, as it would
@@ -125,7 +125,7 @@ class Simulation {
 
   RunState state_;
   std::optional<RunState> tip_;       ///< The state at last_event(), exactly when the position is earlier.
-  std::optional<RunState> previous_;  ///< The state before the latest single step.
+  mutable std::optional<RunState> previous_;  ///< The state before a recent event.
   bool ended_ = false;                ///< No event follows last_event().
   std::vector<uint8_t> flags_;        ///< The EventFlag bits of each computed event.
   std::vector<ServerId> actors_;
