@@ -49,6 +49,8 @@ Result<void> EventListReader::add(const JsonValue& json, uint32_t file, uint32_t
   const auto number = json["event"].whole_number();
   const auto time_us = json["time_us"].scaled(1, kMaxTraceTimeUs);
   if (!number || !time_us) return fail(R"(an event needs the numbers "event" and "time_us")");
+  if (const uint64_t version = json["version"].whole_number().value_or(1); version > kEventListVersion)
+    return fail(concat("this list of events has version ", version, "; open it with a newer release"));
   if (!events_.empty() && *number <= events_.rbegin()->first)
     return fail(concat("event ", *number, " follows event ", events_.rbegin()->first,
                        "; a file holds one run, in order"));

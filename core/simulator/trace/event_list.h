@@ -9,6 +9,9 @@
 
 namespace paxoscope::traces {
 
+/// The first line's "version". Version 1 had none, and had a "state_hash" on every line instead of the last.
+inline constexpr uint64_t kEventListVersion = 2;
+
 /// Collects the lines of one file.
 class EventListReader {
  public:

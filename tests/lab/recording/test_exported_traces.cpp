@@ -93,6 +93,16 @@ TEST_CASE("an event list names each delivered message, whatever its title says")
   CHECK(delivered(released->timeline()).at(1) == "3>2 Heartbeat 4");
 }
 
+TEST_CASE("an event list begins with its version, and a later version is refused") {
+  const auto run = run_at("raft", 5);
+  std::string text = latest_trace(*run);
+  const size_t mark = text.find(R"("version":2)");
+  REQUIRE(mark < text.find('\n'));
+  const auto refused = try_traces({text.replace(mark, 11, R"("version":3)")});
+  REQUIRE_FALSE(refused);
+  CHECK(refused.error().text.find("version 3") != std::string::npos);
+}
+
 TEST_CASE("a step's reasons are read from both formats, and are not among its notes") {
   for (const std::string& text :
        {jsonl({"{'event':1,'time_us':5,'kind':'timer','server':'A','title':'T','reasons':'Because.'}"}),

@@ -42,6 +42,12 @@ std::string replaced(std::string text, std::string_view from, std::string_view t
   return text;
 }
 
+std::string last_trace_line(Run& run) {
+  std::string text;
+  write_trace_lines(run, run.event(), [&](const std::string& line) { text = line; });
+  return text;
+}
+
 std::string with_letters(std::string text) {
   for (ServerId id = 1; id <= 9; ++id) text = replaced(std::move(text), concat("z", id), server_label(id));
   return text;
@@ -145,7 +151,7 @@ TEST_CASE("server names: a violation has them on screen, and letters in a trace"
     const std::string text = named->violations()[0].text;
     CHECK_MESSAGE(!has_server_letter(text, 'G'), text);
     CHECK(with_letters(text) == lettered->violations()[0].text);
-    CHECK(trace_line(*named) == trace_line(*lettered));
+    CHECK(last_trace_line(*named) == last_trace_line(*lettered));
     CHECK(LiveTraceWriter().lines(*named) == LiveTraceWriter().lines(*lettered));
   }
   CHECK(checks.size() > 10);

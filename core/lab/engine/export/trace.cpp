@@ -3,6 +3,7 @@
 #include "base/hash.h"
 #include "base/text.h"
 #include "engine/run/event_text.h"
+#include "trace/event_list.h"
 #include "trace/json_members.h"
 #include "trace/trace_line.h"
 
@@ -35,11 +36,8 @@ std::string violations_json(const Run& run) {
   return text;
 }
 
-}  // namespace
-
-std::string trace_line(const Run& run) {
+void add_event_members(const Run& run, traces::JsonMembers& out) {
   const EventView event = run.describe_event({});  // A trace has the servers' letters.
-  traces::JsonMembers out;
   out.number("event", event.number);
   out.number("time_us", event.time_us);
   out.string("kind", event_kind_name(event.kind));
@@ -56,15 +54,20 @@ std::string trace_line(const Run& run) {
   out.flag_if_set("heartbeat", event.heartbeat);
   if (!event.notes.empty()) out.json("notes", notes_json(event.notes));
   if (const std::string violations = violations_json(run); !violations.empty()) out.json("violations", "[" + violations + "]");
-  out.string("state_hash", hex16(run.state_hash()));
-  return out.take_object();
 }
+
+}  // namespace
 
 void write_trace_lines(Run& run, uint64_t first, const std::function<void(const std::string&)>& write) {
   const uint64_t last = run.event();
   for (uint64_t event = first; event <= last; ++event) {
     run.seek(event);
-    write(trace_line(run));
+    traces::JsonMembers out;
+    add_event_members(run, out);
+    if (event == first) out.number("version", traces::kEventListVersion);
+    // Hashing reads every log, so a hash on each line would take quadratic time.
+    if (event == last) out.string("state_hash", hex16(run.state_hash()));
+    write(out.take_object());
   }
 }
 

@@ -8,9 +8,7 @@
 
 namespace paxoscope {
 
-/// The present event of the run, without a line end.
-std::string trace_line(const Run& run);
-/// A line for each event from `first` up to the present one.
+/// A line, without a line end, for each event from `first` up to the present one.
 void write_trace_lines(Run& run, uint64_t first, const std::function<void(const std::string&)>& write);
 
 /// As text for a person to save, at most so many lines.
