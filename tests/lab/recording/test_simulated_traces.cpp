@@ -106,6 +106,31 @@ bool simulator_finds(const Run& run, const std::set<std::string>& checks) {
 }  // namespace
 
 TEST_SUITE("simulated traces") {
+  TEST_CASE("a recording shows a long undecided log while it grows, and after another leader replaces it") {
+    const Scenario scenario = required(load_scenario(
+        "title = 'T'\nduration = '2s'\n[cluster]\nservers = 5\nfirst_leader = 'A'\n"
+        "[[client]]\nserver = 'A'\nloop = 'open'\nevery = '10ms'\noutstanding = 64\nstay = true\n"
+        "[[client]]\nserver = 'C'\nloop = 'open'\nevery = '100ms'\nstay = true\n"
+        "[[step]]\nat = '200ms'\ndo = 'partition A,B|C,D,E'\n[[step]]\nat = '1200ms'\ndo = 'heal all'\n",
+        "backlog"));
+    const LogWindow window{1, 400};
+    for (const std::string protocol : {"omnipaxos", "raft", "multipaxos", "vr"}) {
+      CAPTURE(protocol);
+      const auto run = run_of(scenario, protocol);
+      LogIndex backlog = 0;
+      const auto recording = open_traces({play_and_trace(*run, UINT64_MAX, [&] {
+        const Facts& facts = run->world().hosts().front().facts;
+        backlog = std::max(backlog, facts.length - facts.decided);
+      })});
+      CHECK(backlog > 60);
+      for (uint64_t event = 0, last = run->event(); event <= last; event += 50) {
+        run->seek(event);
+        recording->seek(event);
+        REQUIRE(cluster_text(recording->observe(window)) == cluster_text(run->observe(window)));
+      }
+    }
+  }
+
   TEST_CASE("a recording shows the simulation's roles, terms and logs at each event, for every protocol") {
     const LogWindow window{1, 400};
     for (const Protocol<Command>* protocol : protocols()) {

@@ -13,6 +13,9 @@ namespace {
 
 /// Decided entries do not change, so only this many before the commit index are compared again.
 constexpr LogIndex kRecheckedEntries = 8;
+/// While a log only grows, this many of its undecided entries are compared again, because a disabled rule may
+/// replace one and keep those after it.
+constexpr LogIndex kRecheckedOpenEntries = 32;
 
 traces::OperationType traced_type(OperationKind kind) {
   switch (kind) {
@@ -180,9 +183,8 @@ void LiveTraceWriter::write_server(const World& world, const World::Host& host) 
     reported.details = {};
   }
 
-  const DiskFacts stored = host.storage().facts();
-  const LogIndex settled = all ? 0 : std::min({reported.view.decided_index, stored.decided, stored.length});
-  const LogWindow window{settled - std::min(settled, kRecheckedEntries) + 1, UINT32_MAX};
+  const LogIndex unchanged = unchanged_entries(world, host, reported);
+  const LogWindow window{all ? 1 : unchanged + 1, UINT32_MAX};
   ServerView view;
   view.id = host.id;
   view.status = host.status;
@@ -220,6 +222,21 @@ void LiveTraceWriter::write_server(const World& world, const World::Host& host) 
   reported.details.take(state);
   if (auto event = traces::state_event(std::move(state))) write(host.id, std::move(*event));
   reported.view = std::move(view);
+}
+
+LogIndex LiveTraceWriter::unchanged_entries(const World& world, const World::Host& host, Reported& reported) {
+  const Durable<Command>& storage = host.storage();
+  const DiskFacts stored = storage.facts();
+  const LogEnd end{stored.length, storage.identity(stored.length), storage.accepted().ballot, stored.decided,
+                   host.scheduled_write};
+  const LogEnd old = std::exchange(reported.end, end);
+  const LogIndex settled = std::min({reported.view.decided_index, stored.decided, stored.length});
+  const LogIndex decided = settled - std::min(settled, kRecheckedEntries);
+  // Without a quorum, the undecided entries pile up. Unless the log has gaps, the last one vouches for them.
+  const bool has_only_grown =
+      end.ballot == old.ballot && end.decided == old.decided && end.length >= old.length &&
+      (world.traits().has_gaps ? end.write == old.write : storage.identity(old.length) == old.identity);
+  return has_only_grown ? std::max(decided, old.length - std::min(old.length, kRecheckedOpenEntries)) : decided;
 }
 
 void LiveTraceWriter::add_details(const World& world, const World::Host& host, const ServerView& view,
@@ -285,14 +302,14 @@ void LiveTraceWriter::write_send(const Run& run, size_t position,
   const World& world = run.world();
   const ArrowRecord& arrow = run.timeline().arrows[position];
   const bool ended = arrow.fate != MessageFate::flying && arrow.end_event <= run.event();
-  const auto flight = std::find_if(flights.rbegin(), flights.rend(), [&arrow](const World::Flight* one) {
-    return one->info.id == arrow.message_id;
+  const auto flight = std::partition_point(flights.begin(), flights.end(), [&arrow](const World::Flight* one) {
+    return one->info.id < arrow.message_id;
   });
-  if (arrow.tray == TrayState::waiting || arrow.tray == TrayState::withheld ||
-      (flight == flights.rend() && !ended))
+  const bool is_flying = flight != flights.end() && (*flight)->info.id == arrow.message_id;
+  if (arrow.tray == TrayState::waiting || arrow.tray == TrayState::withheld || (!is_flying && !ended))
     return in_tray_.push_back(position);
   MessageView message;
-  if (flight != flights.rend()) message = describe(world.protocol(), (*flight)->info, (*flight)->message);
+  if (is_flying) message = describe(world.protocol(), (*flight)->info, (*flight)->message);
   traces::TraceLine event = traces::send_event(
       {concat(arrow.message_id), arrow.from, arrow.to, type_of(arrow), arrow.epoch}, texts_);
   traces::add_description(arrow.family, message.value, event, texts_);

@@ -28,9 +28,18 @@ class LiveTraceWriter {
   std::string lines(const Run& run);
 
  private:
+  /// What shows whether a log has changed, other than by growing.
+  struct LogEnd {
+    LogIndex length = 0;
+    uint64_t identity = 0;  ///< The last entry's.
+    Epoch ballot;           ///< The one in which the log was accepted.
+    LogIndex decided = 0;
+    uint64_t write = 0;  ///< The number of the server's newest disk write.
+  };
   /// What the trace has said about a server so far.
   struct Reported {
     ServerView view;
+    LogEnd end;
     traces::DescriptionDiff description;
     traces::DetailDiff details;
     std::optional<std::pair<Epoch, LogIndex>> disk;     ///< The promise and the log length.
@@ -41,6 +50,8 @@ class LiveTraceWriter {
   void write_marks(const World& world);
   void write_links(const World& world);
   void write_server(const World& world, const World::Host& host);
+  /// Returns the index up to which the log is known to be as reported, and updates Reported::end.
+  static LogIndex unchanged_entries(const World& world, const World::Host& host, Reported& reported);
   void add_changed_entries(const ServerView& view, LogIndex first, Reported& reported,
                            traces::StateReport& state);
   void add_details(const World& world, const World::Host& host, const ServerView& view,
