@@ -142,6 +142,17 @@ TEST_CASE("curve: it says which actions and which protocols its runs lack") {
   CHECK(curve.refusal().starts_with("5 ms: The test does not include "));
 }
 
+TEST_CASE("curve: a recovery after the scenario's end counts in the answers, as it does in the outcome") {
+  const auto run = required(start_run(builtin_text("raft-figure-16"), {}));
+  Curve curve(required(parse_variations("election_timeout=12ms")), {"raft"}, 20);
+  while (curve.advance(run->simulation(), 1000)) continue;
+  const CurvePoint& point = curve.points().at(0);
+  const SweepRow& row = *point.row_of(find_protocol("raft"));
+  REQUIRE(row.count(RunOutcome::recovers) == 20);
+  REQUIRE(row.worst().downtime_us > point.plan.scenario.duration_us);
+  CHECK(count_affirming(row, {.topic = StoryOutcome::Topic::outage}) == 20);
+}
+
 TEST_CASE("curve: a protocol that is stuck has no downtime, and a value that does not fit has no point") {
   const auto run = required(start_run(builtin_text("quorum-loss"), {}));
   Curve curve(required(parse_variations("election_timeout=100ms,60s")), {"raft-prevote"}, 2);

@@ -23,6 +23,8 @@ class OutcomeWatch final : public Recorder {
 
   /// Returns whether the run has come to rest if nobody acts any more, or else never will.
   [[nodiscard]] bool has_ended(const World& world) const;
+  /// Returns whether no server's role or log has changed for several timeouts.
+  [[nodiscard]] bool is_calm(const World& world) const;
   /// Returns whether nothing that may still happen can change the answer to `question`.
   [[nodiscard]] bool has_answer(const RunState& state, const StoryOutcome& question) const;
   /// Changes whenever has_answer() may have.
@@ -55,7 +57,6 @@ class OutcomeWatch final : public Recorder {
   void settle(StoryOutcome& outcome, StoryOutcome::Answer answer, int64_t value = 0);
   void settle_futures(const World& world);
   void settle_changes(const World& world);
-  [[nodiscard]] bool is_calm(const World& world) const;
 
   size_t setup_steps_ = 0;
   bool is_stage_set_ = false;  ///< It was, before the current event.

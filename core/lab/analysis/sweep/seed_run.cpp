@@ -36,8 +36,9 @@ SeedRun::SeedRun(const Protocol<Command>& protocol, const Scenario& scenario, ui
 }
 
 bool SeedRun::advance(uint64_t max_events) {
+  if (recovered_us_) return follow_recovery(max_events);
   for (; !check_ && max_events > 0; --max_events) {
-    if (play_next()) continue;
+    if (play_next(scenario_.duration_us)) continue;
     measure();
     if (state_.checker.violated()) {
       result_.outcome = RunOutcome::unsafe;
@@ -46,17 +47,36 @@ bool SeedRun::advance(uint64_t max_events) {
     check_.emplace(state_.world, ProgressCheck::Goal::outcome);
   }
   if (!check_ || !check_->advance(max_events)) return true;
+  judge();
+  return recovered_us_.has_value();
+}
+
+void SeedRun::judge() {
   const RunEnding ending = run_ending(*check_, state_.downtime, state_.world.now_us(), end_us());
   result_.outcome = ending.outcome;
   result_.downtime_us = ending.downtime_us;
   result_.is_inconclusive =
       check_->is_inconclusive() || (ending.outcome != check_->outcome() && check_->idle().has_reached_limit);
-  return false;
+  const StoryOutcome* outage = find_outcome(result_.outcomes, {.topic = StoryOutcome::Topic::outage});
+  if (result_.outcome == RunOutcome::recovers && outage != nullptr &&
+      outage->answer == StoryOutcome::Answer::open)
+    recovered_us_ = state_.world.now_us() + check_->idle().first_completion_us;
 }
 
-bool SeedRun::play_next() {
-  if (state_.checker.violated() || !run_.play_next(scenario_.duration_us, watch_ ? &*watch_ : nullptr))
+bool SeedRun::follow_recovery(uint64_t max_events) {
+  constexpr uint64_t kMaxLateEvents = 60'000;
+  const World& world = state_.world;
+  for (; max_events > 0; --max_events) {
+    const bool is_over = world.now_us() >= recovered_us_ && watch_->is_calm(world);
+    if (!is_over && world.event() < result_.last_event + kMaxLateEvents && play_next(INT64_MAX)) continue;
+    result_.outcomes = watch_->outcomes(state_);
     return false;
+  }
+  return true;
+}
+
+bool SeedRun::play_next(TimeUs until_us) {
+  if (state_.checker.violated() || !run_.play_next(until_us, watch_ ? &*watch_ : nullptr)) return false;
   if (watch_) watch_->observe(state_);
   return true;
 }

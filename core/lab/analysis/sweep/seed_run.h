@@ -31,7 +31,8 @@ struct SeedResult {
   bool operator==(const SeedResult&) const = default;
 };
 
-/// Plays the same events as a Run, up to the scenario's end or the first violation.
+/// Plays the same events as a Run, up to the scenario's end or the first violation. If the cluster recovers
+/// only then or later, the outcomes are those after that recovery.
 class SeedRun {
  public:
   /// `scenario` must outlive this object.
@@ -46,15 +47,19 @@ class SeedRun {
 
  private:
   /// Returns false at the end of the run.
-  bool play_next();
+  bool play_next(TimeUs until_us);
   [[nodiscard]] TimeUs end_us() const;
   void measure();
+  void judge();
+  /// Plays on after the scenario's end. Returns false when the recovery is over, and takes its outcomes.
+  bool follow_recovery(uint64_t max_events);
 
   const Scenario& scenario_;
   QuickRun run_;
   const RunState& state_ = run_.state();
   std::optional<OutcomeWatch> watch_;
   std::optional<ProgressCheck> check_;
+  std::optional<TimeUs> recovered_us_;  ///< When a late recovery serves its first request.
   SeedResult result_;
 };
 
