@@ -165,6 +165,23 @@ TEST_CASE("history times: they decide the verdict if they contradict the lines")
   }
 }
 
+TEST_CASE("history times: joined text logs are checked by their timestamps, and one log by its lines") {
+  for (const char* start : {"INFO [10:00:", "n1 | 2024-01-02 10:00:"}) {
+    const auto line = [&](const char* seconds, const char* text) {
+      return concat(start, seconds, "] jepsen.util - ", text, "\n");
+    };
+    const std::string write = line("05,100", "0 :invoke :write 1") + line("05,200", "0 :ok :write 1");
+    const auto read_nil = [&](const char* from, const char* to) {
+      return line(from, "1 :invoke :read nil") + line(to, "1 :ok :read nil");
+    };
+    CHECK(checked(read_nil("05,300", "05,400") + write).exit == 1);
+    CHECK(checked(write + read_nil("05,010", "05,020")).exit == 0);
+    CHECK(checked(write + read_nil("01,000", "05,300")).exit == 0);
+    // The read began after its line was written, however early its thread had taken the time.
+    CHECK(checked(write + read_nil("05,199", "05,300")).exit == 1);
+  }
+}
+
 TEST_CASE("history times: if they contradict the lines and give no order, the history is refused") {
   const auto write = [](int process, int from, int to) {
     return event(process, "invoke", "write", "1", from) + event(process, "ok", "write", "1", to);

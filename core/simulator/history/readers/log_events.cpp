@@ -3,6 +3,7 @@
 #include <charconv>
 #include <optional>
 
+#include "base/ascii.h"
 #include "base/words.h"
 #include "history/readers/edn_parser.h"
 #include "history/readers/event.h"
@@ -14,7 +15,7 @@ namespace {
 
 /// The columns of a line that describes a client's event, or a nemesis event.
 struct LogColumns {
-  bool has_prefix = false;  ///< A logger wrote something before the process.
+  std::string_view prefix;  ///< What a logger wrote before the process.
   std::string_view process, type, f;
   std::string_view rest;  ///< The value, and possibly an error after it.
 };
@@ -26,6 +27,7 @@ bool is_process_column(std::string_view column) {
 
 std::optional<LogColumns> find_columns(std::string_view line) {
   LogColumns columns;
+  const char* const start = line.data();
   for (columns.process = take_field(line, " \t"); !line.empty(); columns.process = columns.type) {
     columns.type = take_field(line, " \t");
     const std::string_view type = columns.type;
@@ -37,9 +39,21 @@ std::optional<LogColumns> find_columns(std::string_view line) {
           (is_process_column(columns.process) || find_operation_type(columns.f.substr(1)) != nullptr))
         return columns;
     }
-    columns.has_prefix = true;
+    columns.prefix = {start, static_cast<size_t>(columns.process.data() - start) + columns.process.size()};
   }
   return std::nullopt;
+}
+
+/// Returns `prefix` from its time of day on, or from the date before that. It is empty if there is no time.
+std::string_view logged_time(std::string_view prefix) {
+  const auto has_shape = [prefix](size_t at, std::string_view shape) {
+    const std::string_view text = prefix.substr(at, shape.size());
+    return std::equal(shape.begin(), shape.end(), text.begin(), text.end(),
+                      [](char wanted, char c) { return wanted == '0' ? is_ascii_digit(c) : wanted == c; });
+  };
+  for (size_t at = 0; at < prefix.size(); ++at)
+    if (has_shape(at, "0000-00-00") || has_shape(at, "00:00:00")) return prefix.substr(at);
+  return {};
 }
 
 Result<Event> event_of_columns(const LogColumns& columns, uint32_t line) {
@@ -49,6 +63,7 @@ Result<Event> event_of_columns(const LogColumns& columns, uint32_t line) {
   Event event{Value::object(), line};
   event.fields["type"] = columns.type;
   event.fields["f"] = columns.f;
+  if (const std::string_view time = logged_time(columns.prefix); !time.empty()) event.fields["time"] = time;
   if (columns.process == ":nemesis") {
     event.fields["process"] = columns.process;
     return event;
@@ -119,7 +134,7 @@ Result<void> read_log_events(TextInput& input, const EventSink& sink) {
       in_analysis = in_analysis || (any_event && starts_analysis(text));
       continue;
     }
-    if (in_analysis && !columns->has_prefix) continue;
+    if (in_analysis && columns->prefix.empty()) continue;
     if (in_analysis)
       return fail_at(line, "a second test run starts here; split the log into one file per run");
     if (too_large) return fail_at(line, event_too_large_message());

@@ -117,6 +117,20 @@ bool TimeOrder::contradicts_lines() const {
   return false;
 }
 
+/// One logger's lines are in a valid order, although a thread may write its line a moment after taking its
+/// time. But it takes that time after writing its own previous line, and so after all lines before that.
+bool TimeOrder::could_be_one_log(size_t processes) const {
+  constexpr double kMaxDelayNs = 1e9;
+  double latest = std::numeric_limits<double>::lowest();
+  std::vector<double> earliest(processes, latest);
+  for (const Stamp& stamp : stamps_) {
+    if (!stamp.has_time || stamp.role == EventRole::other) continue;
+    if (stamp.time < earliest[stamp.process] || stamp.time < latest - kMaxDelayNs) return false;
+    earliest[stamp.process] = latest = std::max(latest, stamp.time);
+  }
+  return true;
+}
+
 Result<std::vector<size_t>> TimeOrder::sorted_positions(size_t processes) const {
   // Operations of different processes overlap if they touch, so at equal times invocations go first and
   // completions last. Each process keeps its own order.
@@ -156,6 +170,7 @@ Result<std::vector<size_t>> TimeOrder::sorted_positions(size_t processes) const 
 
 Result<void> TimeOrder::apply(RecordedHistory& history) const {
   if (!contradicts_lines()) return {};
+  if (history.format == Format::log_text && could_be_one_log(history.processes.size())) return {};
   const Result<std::vector<size_t>> order = sorted_positions(history.processes.size());
   if (!order) return tl::unexpected<Error>(order.error());
   std::vector<uint64_t> numbers(order->size());

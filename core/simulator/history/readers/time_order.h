@@ -35,6 +35,7 @@ class TimeOrder {
   };
 
   [[nodiscard]] bool contradicts_lines() const;
+  [[nodiscard]] bool could_be_one_log(size_t processes) const;
   /// Returns the positions in `stamps_` in the order of their times.
   [[nodiscard]] Result<std::vector<size_t>> sorted_positions(size_t processes) const;
 
