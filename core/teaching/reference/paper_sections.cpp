@@ -67,7 +67,7 @@ Section textbook_section(std::string_view protocol) {
 Section optimization_section(std::string_view protocol) {
   Section section{SectionKind::optimizations, "Optimizations",
                   "Textbook mode turns these off: select \"As in the paper\" in the lab's Setup, where each "
-                  "can also be chosen by itself. The library and real servers have all of them on."};
+                  "can also be chosen by itself. Otherwise, all of them are on."};
   merge_variant_rows(protocol, section, [](const TextbookInfo& textbook) {
     std::vector<Row> rows;
     for (const OptimizationInfo& one : textbook.optimizations)
