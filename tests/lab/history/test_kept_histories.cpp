@@ -179,7 +179,13 @@ TEST_CASE("history times: joined text logs are checked by their timestamps, and 
     CHECK(checked(write + read_nil("01,000", "05,300")).exit == 0);
     // The read began after its line was written, however early its thread had taken the time.
     CHECK(checked(write + read_nil("05,199", "05,300")).exit == 1);
+    // A process that goes on shows that the logger's clock was set back.
+    CHECK(checked(read_nil("04,000", "04,100") + write + read_nil("01,000", "01,100")).exit == 1);
   }
+  const std::string before_midnight = "[23:59:58] 0 :invoke :write 1\n[23:59:59] 0 :ok :write 1\n";
+  const std::string after_midnight = "[00:00:01] 1 :invoke :read nil\n[00:00:02] 1 :ok :read nil\n";
+  CHECK(checked(before_midnight + after_midnight).exit == 1);
+  CHECK(checked(after_midnight + before_midnight).exit == 1);
 }
 
 TEST_CASE("history times: if they contradict the lines and give no order, the history is refused") {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <cstdio>
 #include <cstdlib>
 #include <limits>
@@ -87,7 +88,7 @@ tl::unexpected<Error> unusable_times(uint32_t line, const std::string& cause) {
   return fail_at(line,
                  concat("the times contradict the order of the lines, but cannot replace it: ", cause,
                         ". Give every event a time from one precise clock, or put the lines in real-time "
-                        "order and remove \"time\""));
+                        "order and remove the times"));
 }
 
 }  // namespace
@@ -117,18 +118,32 @@ bool TimeOrder::contradicts_lines() const {
   return false;
 }
 
-/// One logger's lines are in a valid order, although a thread may write its line a moment after taking its
-/// time. But it takes that time after writing its own previous line, and so after all lines before that.
-bool TimeOrder::could_be_one_log(size_t processes) const {
-  constexpr double kMaxDelayNs = 1e9;
-  double latest = std::numeric_limits<double>::lowest();
-  std::vector<double> earliest(processes, latest);
-  for (const Stamp& stamp : stamps_) {
+/// If the times have no dates, gives each the day on which it is nearest to the previous one.
+void TimeOrder::continue_past_midnight() {
+  constexpr double kDayNs = 86'400e9;
+  if (static_cast<double>(origin_.value_or(0)) > 2 * kDayNs) return;
+  for (size_t i = 1; i < stamps_.size(); ++i)
+    stamps_[i].time += kDayNs * std::round((stamps_[i - 1].time - stamps_[i].time) / kDayNs);
+}
+
+/// One logger's lines are in a valid order, even if its clock is set back or a thread writes its line late.
+/// So the times count only where one group of processes ends, and another begins earlier than that.
+bool TimeOrder::has_joined_logs(size_t processes) const {
+  constexpr double kMaxDelayNs = 1e9;  // Between taking an invocation's time and writing its line.
+  std::vector<size_t> last_positions(processes);
+  for (size_t i = 0; i < stamps_.size(); ++i)
+    if (stamps_[i].role != EventRole::other) last_positions[stamps_[i].process] = i;
+  double latest = std::numeric_limits<double>::lowest(), latest_before_group = latest;
+  for (size_t i = 0, group_end = 0; i < stamps_.size(); ++i) {
+    const Stamp& stamp = stamps_[i];
     if (!stamp.has_time || stamp.role == EventRole::other) continue;
-    if (stamp.time < earliest[stamp.process] || stamp.time < latest - kMaxDelayNs) return false;
-    earliest[stamp.process] = latest = std::max(latest, stamp.time);
+    if (i > group_end) latest_before_group = latest;
+    group_end = std::max(group_end, last_positions[stamp.process]);
+    if (stamp.time + (stamp.role == EventRole::invocation ? kMaxDelayNs : 0) < latest_before_group)
+      return true;
+    latest = std::max(latest, stamp.time);
   }
-  return true;
+  return false;
 }
 
 Result<std::vector<size_t>> TimeOrder::sorted_positions(size_t processes) const {
@@ -168,9 +183,10 @@ Result<std::vector<size_t>> TimeOrder::sorted_positions(size_t processes) const 
   return order;
 }
 
-Result<void> TimeOrder::apply(RecordedHistory& history) const {
-  if (!contradicts_lines()) return {};
-  if (history.format == Format::log_text && could_be_one_log(history.processes.size())) return {};
+Result<void> TimeOrder::apply(RecordedHistory& history) {
+  const bool is_log = history.format == Format::log_text;
+  if (is_log) continue_past_midnight();
+  if (!contradicts_lines() || (is_log && !has_joined_logs(history.processes.size()))) return {};
   const Result<std::vector<size_t>> order = sorted_positions(history.processes.size());
   if (!order) return tl::unexpected<Error>(order.error());
   std::vector<uint64_t> numbers(order->size());

@@ -23,7 +23,7 @@ class TimeOrder {
   void add(const Event& event, EventRole role, uint32_t process = 0);
   /// Renumbers the events of `history` by their times if those contradict the order of the lines. Fails if
   /// the times give no order either.
-  Result<void> apply(RecordedHistory& history) const;
+  Result<void> apply(RecordedHistory& history);
 
  private:
   struct Stamp {
@@ -35,7 +35,8 @@ class TimeOrder {
   };
 
   [[nodiscard]] bool contradicts_lines() const;
-  [[nodiscard]] bool could_be_one_log(size_t processes) const;
+  void continue_past_midnight();
+  [[nodiscard]] bool has_joined_logs(size_t processes) const;
   /// Returns the positions in `stamps_` in the order of their times.
   [[nodiscard]] Result<std::vector<size_t>> sorted_positions(size_t processes) const;
 
