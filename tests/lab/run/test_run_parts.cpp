@@ -57,11 +57,11 @@ TEST_CASE("run parts: checkpoints stay bounded and evenly spaced") {
 }
 
 TEST_CASE("run parts: a burst of lost messages gets few arrows, and all others get theirs") {
-  Scenario scenario = required(load_scenario(
-      "title = 'T'\nduration = '4s'\n[cluster]\nservers = 5\nfirst_leader = 'A'\n"
-      "[[client]]\nserver = 'A'\nloop = 'open'\nevery = '10ms'\noutstanding = 64\nstay = true\n"
-      "[[step]]\nat = '200ms'\ndo = 'partition A,B|C|D|E'\n",
-      "burst"));
+  Scenario scenario = required(
+      load_scenario("title = 'T'\nduration = '4s'\n[cluster]\nservers = 5\nfirst_leader = 'A'\n"
+                    "[[client]]\nserver = 'A'\nloop = 'open'\nevery = '10ms'\noutstanding = 64\nstay = true\n"
+                    "[[step]]\nat = '200ms'\ndo = 'partition A,B|C|D|E'\n",
+                    "burst"));
   Simulation simulation(*find_protocol("multipaxos"), std::move(scenario), {});
   simulation.seek(UINT64_MAX);
   const Timeline& timeline = simulation.timeline();

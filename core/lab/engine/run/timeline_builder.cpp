@@ -7,6 +7,19 @@
 #include "base/text.h"
 
 namespace paxoscope {
+namespace {
+
+/// Returns whether the message's arrow is the last of too many from position `first` on, and looks like a lost one among them.
+bool ends_burst(const std::vector<ArrowRecord>& arrows, size_t first, uint64_t message_id) {
+  if (arrows.size() <= first + TimelineBuilder::kMaxBurstArrows) return false;
+  const ArrowRecord& last = arrows.back();
+  return last.message_id == message_id && last.released_event == 0 &&
+         std::any_of(arrows.rbegin() + 1, arrows.rend() - static_cast<std::ptrdiff_t>(first), [&](const ArrowRecord& other) {
+           return other.fate == MessageFate::lost && other.to == last.to && type_of(other) == type_of(last);
+         });
+}
+
+}  // namespace
 
 TimelineBuilder::Sizes TimelineBuilder::sizes() const {
   const auto size = [](const auto& list) { return static_cast<uint32_t>(list.size()); };
@@ -106,10 +119,7 @@ void TimelineBuilder::measure(const ArrowRecord& arrow) {
 }
 
 void TimelineBuilder::message_ended(uint64_t message_id, MessageFate fate) {
-  std::vector<ArrowRecord>& all = timeline_.arrows;
-  if (fate == MessageFate::lost && all.size() > sizes_before_.back()[arrows] + kMaxBurstArrows &&
-      all.back().message_id == message_id && all.back().released_event == 0)
-    return all.pop_back();
+  if (fate == MessageFate::lost && ends_burst(timeline_.arrows, sizes_before_.back()[arrows], message_id)) return timeline_.arrows.pop_back();
   const int position = arrow_position(message_id);
   if (position < 0) return;
   ArrowRecord& arrow = timeline_.arrows[static_cast<size_t>(position)];
