@@ -105,7 +105,7 @@ class BasicMultiPaxosReplica final
   Result<uint64_t> read() override { return server_.read(); }
   void take(Output<T>& out) override {
     Base::take(out);
-    if (this->explains_ && this->may_have_new_places(server_.requests())) tell_placed(out.news);
+    if (this->explains_) tell_placed(out.news);
     server_.take_settled(out.news);
   }
   Facts facts() const override {
@@ -145,9 +145,9 @@ class BasicMultiPaxosReplica final
  private:
   using Base::server_;
 
-  void tell_placed(std::vector<News<T>>& news) const {
+  void tell_placed(std::vector<News<T>>& news) {
     const auto& requests = server_.requests();
-    if (requests.size() > this->kMostPlaced) return;
+    if (requests.size() > this->kMostPlaced || !this->may_have_new_places(requests)) return;
     const auto first = static_cast<std::ptrdiff_t>(news.size());
     for (const typename Server::Request& request : requests) news.push_back({.number = request.number, .fate = Fate::placed});
     LogIndex index = server_.decided();

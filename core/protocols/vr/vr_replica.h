@@ -93,7 +93,7 @@ class VrReplica final : public CodedReplica<Command, VrReplica, vr::Vr, vr::Mess
   Result<uint64_t> propose(const Command& entry) override { return server_.propose(entry); }
   void take(Output<Command>& out) override {
     CodedReplica::take(out);
-    if (explains_ && may_have_new_places(server_.waiting())) tell_placed(out.news);
+    if (explains_) tell_placed(out.news);
     server_.take_settled(out.news);
   }
   Facts facts() const override {
@@ -138,9 +138,9 @@ class VrReplica final : public CodedReplica<Command, VrReplica, vr::Vr, vr::Mess
   }
 
  private:
-  void tell_placed(std::vector<News<Command>>& news) const {
+  void tell_placed(std::vector<News<Command>>& news) {
     const auto& waiting = server_.waiting();
-    if (waiting.size() > kMostPlaced) return;
+    if (waiting.size() > kMostPlaced || !may_have_new_places(waiting)) return;
     const auto before = static_cast<std::ptrdiff_t>(news.size());
     for (const vr::Vr::Waiting& request : waiting) {
       News<Command>& one = news.emplace_back();
