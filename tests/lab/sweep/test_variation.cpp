@@ -9,6 +9,7 @@
 #include "analysis/sweep/sweep_plan.h"
 #include "base/text.h"
 #include "engine/file/writer.h"
+#include "engine/link/link.h"
 #include "engine/run/run_inputs.h"
 #include "protocols.h"
 #include "scenarios/builtin.h"
@@ -146,7 +147,7 @@ TEST_CASE("curve: a recovery after the scenario's end counts in the answers, as 
   const auto run = required(start_run(builtin_text("raft-figure-16"), {}));
   Curve curve(required(parse_variations("election_timeout=12ms")), {"raft"}, 20);
   while (curve.advance(run->simulation(), 1000)) continue;
-  const CurvePoint& point = curve.points().at(0);
+  const CurvePoint& point = curve.points().front();
   const SweepRow& row = *point.row_of(find_protocol("raft"));
   REQUIRE(row.count(RunOutcome::recovers) == 20);
   REQUIRE(row.worst().downtime_us > point.plan.scenario.duration_us);

@@ -69,7 +69,8 @@ bool SeedRun::follow_recovery(uint64_t max_events) {
   for (; max_events > 0; --max_events) {
     const bool is_over = world.now_us() >= recovered_us_ && watch_->is_calm(world);
     if (!is_over && world.event() < result_.last_event + kMaxLateEvents && play_next(INT64_MAX)) continue;
-    result_.outcomes = watch_->outcomes(state_);
+    // The run that the user can open ends before a violation here, so the result must not name one.
+    if (!state_.checker.violated()) result_.outcomes = watch_->outcomes(state_);
     return false;
   }
   return true;
