@@ -45,7 +45,8 @@ std::string json_string_literal(std::string_view text) {
   literal.reserve(text.size() + 2);
   literal += '"';
   while (true) {
-    const auto plain = static_cast<size_t>(std::find_if_not(text.begin(), text.end(), is_plain) - text.begin());
+    const auto plain =
+        static_cast<size_t>(std::find_if_not(text.begin(), text.end(), is_plain) - text.begin());
     literal += text.substr(0, plain);
     text.remove_prefix(plain);
     if (text.empty()) break;

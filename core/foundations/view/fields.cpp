@@ -8,7 +8,8 @@ namespace paxoscope {
 namespace {
 
 Field& append_field(std::vector<Field>& fields, const FieldName& name, FieldValue value) {
-  constexpr size_t kUsualFields = 8;  // A Field is large, so growing from one would cost more than filling it in.
+  constexpr size_t kUsualFields =
+      8;  // A Field is large, so growing from one would cost more than filling it in.
   if (fields.empty()) fields.reserve(kUsualFields);
   Field& field = fields.emplace_back();
   field.id = name.id;

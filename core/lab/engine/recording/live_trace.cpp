@@ -236,7 +236,8 @@ LogIndex LiveTraceWriter::unchanged_entries(const World& world, const World::Hos
   const bool has_only_grown =
       end.ballot == old.ballot && end.decided == old.decided && end.length >= old.length &&
       (world.traits().has_gaps ? end.write == old.write : storage.identity(old.length) == old.identity);
-  return has_only_grown ? std::max(decided, old.length - std::min(old.length, kRecheckedOpenEntries)) : decided;
+  return has_only_grown ? std::max(decided, old.length - std::min(old.length, kRecheckedOpenEntries))
+                        : decided;
 }
 
 void LiveTraceWriter::add_details(const World& world, const World::Host& host, const ServerView& view,
@@ -302,9 +303,9 @@ void LiveTraceWriter::write_send(const Run& run, size_t position,
   const World& world = run.world();
   const ArrowRecord& arrow = run.timeline().arrows[position];
   const bool ended = arrow.fate != MessageFate::flying && arrow.end_event <= run.event();
-  const auto flight = std::partition_point(flights.begin(), flights.end(), [&arrow](const World::Flight* one) {
-    return one->info.id < arrow.message_id;
-  });
+  const auto flight =
+      std::partition_point(flights.begin(), flights.end(),
+                           [&arrow](const World::Flight* one) { return one->info.id < arrow.message_id; });
   const bool is_flying = flight != flights.end() && (*flight)->info.id == arrow.message_id;
   if (arrow.tray == TrayState::waiting || arrow.tray == TrayState::withheld || (!is_flying && !ended))
     return in_tray_.push_back(position);

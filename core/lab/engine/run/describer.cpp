@@ -281,6 +281,7 @@ EventView Describer::event(const std::vector<std::string>& names) const {
     return complete(describe_without_flights(after.world, kNoEntries, names), kNoEntries).event;
   // A trace asks for every event once and in order, and needs the state only in outline.
   validate_caches(names);
+  // An action has returned above, and so leaves a gap.
   if (std::exchange(inspected_event_, simulation_.event()) + 1 != simulation_.event()) inspected_.clear();
   const RunState& before = simulation_.previous_state();
   RunState replayed = before;

@@ -124,10 +124,10 @@ class Simulation {
   std::vector<JournalEntry> journal_;
 
   RunState state_;
-  std::optional<RunState> tip_;       ///< The state at last_event(), exactly when the position is earlier.
+  std::optional<RunState> tip_;  ///< The state at last_event(), exactly when the position is earlier.
   mutable std::optional<RunState> previous_;  ///< The state before a recent event.
-  bool ended_ = false;                ///< No event follows last_event().
-  std::vector<uint8_t> flags_;        ///< The EventFlag bits of each computed event.
+  bool ended_ = false;                        ///< No event follows last_event().
+  std::vector<uint8_t> flags_;                ///< The EventFlag bits of each computed event.
   std::vector<ServerId> actors_;
   TimelineBuilder timeline_;
   Checkpoints checkpoints_;
