@@ -49,8 +49,8 @@ if(EMSCRIPTEN AND NOT PAXOSCOPE_PUBLISHED_BUILD AND NOT PAXOSCOPE_EDITING)
     message(WARNING "The site is tuned for size only in a Release build without your own -O flag. Check CMAKE_CXX_FLAGS and CXXFLAGS.")
   endif()
 endif()
-if(EMSCRIPTEN AND NOT PAXOSCOPE_PUBLISHING)
-  # libc++ has a second std::function, which compiles much faster. Its ABI differs, so only builds that are never installed use it.
+if(EMSCRIPTEN AND PROJECT_IS_TOP_LEVEL)
+  # libc++ has a second std::function, which compiles much faster. Its ABI differs, so a parent project's code must not meet it.
   add_compile_definitions(_LIBCPP_ABI_OPTIMIZED_FUNCTION=)
 endif()
 
