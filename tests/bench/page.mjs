@@ -5,10 +5,10 @@
 // A site is a directory that `cmake --install build/web` wrote. Two sites are measured alternately, so that both see the same load.
 import assert from 'node:assert/strict';
 import {parseArgs} from 'node:util';
-import {deflateSync} from 'node:zlib';
 import {serve} from '../../web/serve.mjs';
 import {kFirstLesson, start, stop, withPage} from '../web/browser/page.mjs';
 import {updateState} from '../web/browser/with_worker.mjs';
+import {linkTo, mainThreadClock} from './page_tools.mjs';
 import {slowLink} from './slow_link.mjs';
 
 const kLab = '#v1/steady-replication/omnipaxos';
@@ -36,13 +36,6 @@ const quantile = (values, share) => [...values].sort((a, b) => a - b)[Math.min(v
 const median = (values) => quantile(values, 0.5);
 const spread = (ms) => `${median(ms).toFixed(2)} ms, p99 ${quantile(ms, 0.99).toFixed(2)} ms`;
 const printRow = (name, cells) => console.log([name.padEnd(44), ...cells.map((cell) => cell.padEnd(40))].join(' ').trimEnd());
-const linkTo = (toml) => `#v1/~/omnipaxos?seed=1&s=${deflateSync(toml).toString('base64url')}`;
-
-/** Returns a function that reads the main thread's CPU time in ms, which other programs on the machine hardly change. */
-async function mainThreadClock(devtools) {
-  await devtools.send('Performance.enable', {timeDomain: 'threadTicks'});
-  return async () => 1000 * (await devtools.send('Performance.getMetrics')).metrics.find(({name}) => name === 'TaskDuration').value;
-}
 
 /** Measures a visit, from the navigation until the first picture is drawn and the main thread is free. */
 async function visitIn(context, address, slowdown) {
