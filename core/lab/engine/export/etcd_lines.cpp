@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "base/text.h"
+#include "trace/json_members.h"
 
 namespace paxoscope::etcd {
 
@@ -37,10 +38,21 @@ TracedMessage raised(TracedMessage m) {
   return m;
 }
 
-Json message_json(const TracedMessage& own) {
+std::string message_json(const TracedMessage& own) {
   const TracedMessage m = raised(own);
-  return {{"type", m.type},   {"term", m.term},     {"from", concat(m.from)}, {"to", concat(m.to)}, {"entries", m.entries},      {"logTerm", m.log_term},
-          {"index", m.index}, {"commit", m.commit}, {"vote", "0"},            {"reject", m.reject}, {"rejectHint", m.reject_hint}};
+  traces::JsonMembers out;
+  out.string("type", m.type);
+  out.number("term", m.term);
+  out.string("from", concat(m.from));
+  out.string("to", concat(m.to));
+  out.number("entries", m.entries);
+  out.number("logTerm", m.log_term);
+  out.number("index", m.index);
+  out.number("commit", m.commit);
+  out.string("vote", "0");
+  out.flag("reject", m.reject);
+  out.number("rejectHint", m.reject_hint);
+  return out.take_object();
 }
 
 }  // namespace
@@ -118,15 +130,23 @@ void Lines::write(const std::string& name, ServerId server, const TracedState& s
   const uint64_t term = state.term == 0 ? first : uint64_t{state.term} + 1;
   std::string number = std::to_string(++number_);
   number.insert(0, number.size() < 9 ? 9 - number.size() : 0, '0');
-  Json event{{"name", name},
-             {"nid", concat(server)},
-             {"state", {{"term", term}, {"vote", concat(state.vote)}, {"commit", state.commit + first}}},
-             {"role", role_name(state.role)},
-             {"log", state.log + first},
-             {"conf", Json::array({ids(state.voters), ids(state.outgoing)})}};
-  if (message != nullptr) event["msg"] = message_json(*message);
-  if (!prop.is_null()) event["prop"] = prop;
-  out_ << json_line({{"tag", "trace"}, {"line", number}, {"time_us", time_us_}, {"event", event}}) << '\n';
+  traces::JsonMembers hard_state, event, line;
+  hard_state.number("term", term);
+  hard_state.string("vote", concat(state.vote));
+  hard_state.number("commit", state.commit + first);
+  event.string("name", name);
+  event.string("nid", concat(server));
+  event.json("state", hard_state.take_object());
+  event.string("role", role_name(state.role));
+  event.number("log", state.log + first);
+  event.json("conf", concat("[", json_line(ids(state.voters)), ",", json_line(ids(state.outgoing)), "]"));
+  if (message != nullptr) event.json("msg", message_json(*message));
+  if (!prop.is_null()) event.json("prop", json_line(prop));
+  line.string("tag", "trace");
+  line.string("line", number);
+  line.number("time_us", time_us_);
+  line.json("event", event.take_object());
+  out_ << line.take_object() << '\n';
 }
 
 Json change_prop(const raft::Membership& from, const raft::Membership& to) {
