@@ -77,7 +77,7 @@ inline std::unique_ptr<Run> random_experiment(uint64_t seed) {
     std::vector<uint64_t> events = {run->event()};
     for (const StoryStep& step : story.steps())
       if (step.event > run->event()) events.push_back(step.event);
-    run->seek(events[std::min(pick(events.size() + 1), events.size() - 1)]);
+    run->seek(events[std::min<uint64_t>(pick(events.size() + 1), events.size() - 1)]);
   }
   return run;
 }
