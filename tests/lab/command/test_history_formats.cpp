@@ -1,6 +1,7 @@
 // paxoscope check-history on the formats and conventions of other tools.
 #include <doctest/doctest.h>
 
+#include "base/text.h"
 #include "tests/lab/calling.h"
 #include "tests/text.h"
 

@@ -67,7 +67,8 @@ class TwoTabUser {
     page.rest();
     check_storage();
     const std::string memo = page.app().solve_memo();
-    for (const auto& [kind, text] : tab.questions) CHECK_MESSAGE(memo.find(text) != std::string::npos, kind);
+    for (const auto& question : tab.questions)
+      CHECK_MESSAGE(memo.find(question.second) != std::string::npos, question.first);
   }
 
   void check_both_tabs_agree() {

@@ -104,7 +104,8 @@ TEST_CASE("subjects: Paxos and the register have their own start, demonstrations
   for (const auto& [protocol, storyline] :
        {std::pair("paxos", Storyline::one_value), {"register", Storyline::registers}}) {
     for (const ImVec2 size : {ImVec2{1280, 720}, ImVec2{390, 844}}) {
-      INFO(std::string(protocol), " at ", size.x);
+      const std::string where = concat(protocol, " at ", static_cast<int>(size.x));
+      INFO(where);
       Lab lab(static_cast<int>(size.x), static_cast<int>(size.y));
       lab.change(cmd::SetProtocol{protocol});
       lab.check_layout();

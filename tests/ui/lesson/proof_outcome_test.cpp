@@ -450,7 +450,8 @@ void check_proof(Shown& shown, const exam::Plan& plan) {
   CAPTURE(id);
   const exam::Question question = exam::next_question(plan, {});
   for (const auto& [width, height] : {std::pair{1280, 720}, {390, 844}}) {
-    INFO("width ", int{width});
+    const int screen_width = width;  // Clang 14 cannot capture a structured binding.
+    CAPTURE(screen_width);
     shown.start(width, height);
     REQUIRE(shown.app.open_exam(id));
     shown.settle();

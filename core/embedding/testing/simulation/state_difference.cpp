@@ -97,7 +97,8 @@ std::vector<std::array<std::string, 3>> state_table(const StatePair& states) {
   constexpr size_t kMaxRows = 12;  // The failure's story is below the table.
   if (states.one.where.empty()) return {};
   std::vector<RowPair> rows = pair_rows(states);
-  std::ranges::stable_partition(rows, [](const RowPair& row) { return row.one != row.other; });
+  // Clang 14 cannot compile std::ranges::stable_partition.
+  std::stable_partition(rows.begin(), rows.end(), [](const RowPair& row) { return row.one != row.other; });
   if (rows.empty() || rows.front().one == rows.front().other)
     rows.insert(rows.begin(), pair_snapshots(states));
   if (states.one.answer && states.other.answer && states.one.answer != states.other.answer)
