@@ -112,6 +112,28 @@ TEST_CASE("notation: a crash in skipped text is refused, because it would change
   CHECK(solved({.text = logs + "Who can win? Write down why."}).value().warning.empty());
 }
 
+TEST_CASE("notation: only text with known words passes for a title or a remark") {
+  const std::string logs = "A: 1 2\nB: 1\nC: 1\n", reading = "A: 1 2 | B: 1 | C: 1";
+  for (const char* text :
+       {"Old leader gone", "Last entry committed", "Third one unplugged", "Cinco servidores en total",
+        "Wer gewinnt, wenn B ausfällt?", "Was passiert ohne B?", "Who wins once B is gone?",
+        "Who wins without B?", "Consider the following logs, where B is leader", "Example: old leader gone",
+        "Consider B gone", "Servers 5", "Cluster of D and E", "Wer will gewinnen?", "Who wins with B gone?"})
+    check_doubt(QuestionKind::logs, concat(text, "\n", logs), reading, "may state a fact");
+  for (const char* remark : {"unplugged", "learner"})
+    check_doubt(QuestionKind::logs, concat("A: 1 2\nB (", remark, "): 1\nC: 1"), reading, "may state a fact");
+  check_doubt(QuestionKind::logs, "Server,1,Notes\nA,1,term 5", "A: 1", "may state a fact");
+  check_doubt(QuestionKind::history, "Queue semantics\nP1: W(x)1", "initially x = 0", "may state a fact");
+  check_doubt(QuestionKind::clocks, "Clocks tick twice\nP1: a b", "P1: a b", "may state a fact");
+  for (const char* text :
+       {"Midterm exam: Raft logs", "Logs of the replicas", "When can B win?",
+        "Which entries come after index 1?", "Is there an index where the logs differ?",
+        "Explain your answer without code.", "Logs after the election", "Part D", "Each server's log"}) {
+    INFO(std::string(text));
+    CHECK(understood(QuestionKind::logs, concat(text, "\n", logs)).starts_with(reading));
+  }
+}
+
 TEST_CASE("notation: a question states no fact") {
   for (const char* question : {"Question: a -> d", "Q: a -> d", "Question 2: a -> d", "Prove: a -> d"})
     check_each(QuestionKind::clocks,
@@ -156,12 +178,11 @@ TEST_CASE("notation: skipped text is reported with its line") {
              {{"Raft logs\n# a comment\nS1 (the leader): 1 # another\nS2: 1",
                "S1: 1 | S2: 1 [1: Raft logs] [3: the leader]"},
               {"Server,1,Notes\nA,1,very slow\nB,1,down", "A: 1 | B: 1 down [2: very slow]"}});
-  check_each(QuestionKind::history,
-             {{"History 2:\nSadly x starts at 5\nP1: R(x)5\nP2:",
-               "initially x = 5 | P1: read(x)=5 [1: History 2:] [2: Sadly] [4: P2:]"}});
+  check_each(QuestionKind::history, {{"History 2:\nThen x starts at 5\nP1: R(x)5\nP2:",
+                                      "initially x = 5 | P1: read(x)=5 [1: History 2:] [2: Then] [4: P2:]"}});
   check_each(QuestionKind::clocks,
-             {{"Exercise 4\nP1: a\nP2: b\nSlow: a -> b\nDid a really happen before b?",
-               "P1: a | P2: b | a -> b | compare a b [1: Exercise 4] [4: Slow] [5: really]"}});
+             {{"Exercise 4\nP1: a\nP2: b\nping: a -> b\nDid a really happen before b?",
+               "P1: a | P2: b | a -> b | compare a b [1: Exercise 4] [4: ping:] [5: really]"}});
 }
 
 TEST_CASE("notation: logs may begin above index 1") {

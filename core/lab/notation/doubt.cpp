@@ -5,6 +5,7 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "base/words.h"
+#include "notation/harmless_words.h"
 #include "notation/tokens.h"
 #include "notation/vocabulary.h"
 
@@ -39,19 +40,80 @@ class SkippedSentence {
       if (begins_count(at) || is_fault(at) || is_condition(at)) return true;
     const size_t start = after_label();
     const size_t end = line_[last_ - 1].is(")") ? last_ - 2 : last_ - 1;
-    if (line_[end].is("?") || line_[start].is(kQuestionWords) || line_[start].is(kInstructionWords))
-      return false;
+    const bool begins_in_english = line_[start].is(kQuestionWords) || line_[start].is(kInstructionWords);
+    // An unknown word could say anything. In a question, it matters if it may be about a server.
+    if (begins_in_english || line_[end].is("?"))
+      return has_unknown_word(names) &&
+             (has_name(start, names) || !(begins_in_english || has_english_verb()));
     size_t words = 0;
     for (size_t at = start; at < last_; ++at) {
       const Token& token = line_[at];
-      if (token.is(kAuxiliaryVerbs) || token.is(kStatementWords) || is_subject(at, names)) return true;
+      if (token.is(kAuxiliaryVerbs) || token.is(kStatementWords) || is_subject(at, names) || gives_number(at))
+        return true;
       words += token.kind == TokenKind::word ? 1 : 0;
     }
+    // One word before a colon is a label.
+    if (last_ - first_ == 2 && line_[last_ - 1].is(":")) return false;
     // A title has no full stop, unless it is a caption.
-    return words > 2 && line_[last_ - 1].is(". !") && !line_[first_].is(kCaptionWords);
+    if (words > 2 && line_[last_ - 1].is(". !") && !line_[first_].is(kCaptionWords)) return true;
+    return !all_words([&](size_t at) {
+      // "Part B" is a heading, but "Cluster of D and E" adds servers.
+      if (is_short_name(at)) return at == first_ || !is_upper_case(at) || is_heading_word(line_[at - 1].text);
+      return is_title_word(line_[at].text) || is_among(names, line_[at].text) || is_code(at);
+    });
   }
 
  private:
+  template <class Predicate>
+  [[nodiscard]] bool all_words(const Predicate& holds) const {
+    for (size_t at = first_; at < last_; ++at)
+      if (line_[at].kind == TokenKind::word && !holds(at)) return false;
+    return true;
+  }
+
+  [[nodiscard]] bool has_unknown_word(const std::vector<std::string>& names) const {
+    return !all_words([&](size_t at) {
+      return is_question_word(line_[at].text) || is_among(names, line_[at].text) || is_short_name(at) ||
+             (at == after_label() && line_[at].is(kInstructionWords));
+    });
+  }
+
+  [[nodiscard]] bool has_name(size_t start, const std::vector<std::string>& names) const {
+    return !all_words([&](size_t at) { return at < start || !is_subject(at, names); });
+  }
+
+  /// "Was" and "will" are also German, and "is" is also Dutch.
+  [[nodiscard]] bool has_english_verb() const {
+    return !all_words([&](size_t at) {
+      return !line_[at].is(kQuestionWords) && (!line_[at].is(kAuxiliaryVerbs) || line_[at].is("was will is"));
+    }) || line_[after_label()].is("is will");
+  }
+
+  [[nodiscard]] bool is_upper_case(size_t at) const {
+    return line_[at].text[0] != ascii_lower(line_[at].text[0]);
+  }
+
+  /// Matches "x", "B" and "S12".
+  [[nodiscard]] bool is_short_name(size_t at) const {
+    return std::all_of(line_[at].text.begin() + 1, line_[at].text.end(), is_ascii_digit);
+  }
+
+  /// Matches "HW3" and "VC1".
+  [[nodiscard]] bool is_code(size_t at) const {
+    const std::string& word = line_[at].text;
+    return is_ascii_digit(word.back()) && std::all_of(word.begin(), word.end(), [](char c) {
+             return is_ascii_digit(c) || c != ascii_lower(c);
+           });
+  }
+
+  /// Matches "term 5", "Servers 5" and "from 1".
+  [[nodiscard]] bool gives_number(size_t at) const {
+    const bool is_plural =
+        line_[at].is(kCountedNouns) && line_[at].text.back() == 's' && !line_[at].is("process");
+    return (is_plural || line_[at].is("term ballot view value from")) &&
+           line_[at + 1].kind == TokenKind::number;
+  }
+
   /// Returns the position after "(a)", "2." or "Question 2:".
   [[nodiscard]] size_t after_label() const {
     for (size_t at = first_; at < std::min(first_ + 3, last_ - 1); ++at)
@@ -89,10 +151,10 @@ class SkippedSentence {
   [[nodiscard]] bool is_subject(size_t at, const std::vector<std::string>& names) const {
     const std::string& word = line_[at].text;
     if (std::find(names.begin(), names.end(), word) != names.end() && last_ - first_ > 1)
-      return word[0] != ascii_lower(word[0]) || is_ascii_digit(word.back());
+      return is_upper_case(at) || is_ascii_digit(word.back());
     // A letter or a numbered name that has no line of its own is still a server. "A" and "I" are also words.
-    const bool is_short = !word.empty() && word[0] != ascii_lower(word[0]) && !line_[at].is("a i") &&
-                          word[0] != 'Q' && std::all_of(word.begin() + 1, word.end(), is_ascii_digit);
+    const bool is_short =
+        !word.empty() && is_upper_case(at) && !line_[at].is("a i") && word[0] != 'Q' && is_short_name(at);
     return at == first_ && is_short && at + 1 < last_ && line_[at + 1].kind == TokenKind::word;
   }
 

@@ -174,7 +174,7 @@ Result<void> FactReader::read_messages() {
   has_bare_messages_ |= !statement.has_enumerator;
 
   if (is(0, kWord) && is(1, kColon)) {
-    add_skipped(execution_.skipped, statement.line, text(0));
+    add_skipped(execution_.skipped, statement.line, concat(text(0), ":"));
     statement.erase(0);
   }
   const bool is_lost = statement.ends_with(kWord | kOther) && is(statement.size() - 2, kArrow | kTo) &&

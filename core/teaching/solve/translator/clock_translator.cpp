@@ -9,7 +9,8 @@ namespace paxoscope::solve::clocks {
 
 void Draft::skip_unknown_words(const Statement& statement) {
   constexpr std::string_view kQuestionFillers =
-      "between come comes causal vs versus or possible valid legal total ordering sequence occur";
+      "between come comes causal vs versus or possible valid legal total ordering sequence occur we say "
+      "according";
   std::string words;
   for (const Word& word : statement.words)
     if ((word.kind & (kWord | kOther | kNumber)) != 0 && !notation::is_listed(word.text, kQuestionFillers))
