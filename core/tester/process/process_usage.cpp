@@ -25,9 +25,30 @@
 namespace paxoscope::testing {
 namespace {
 
-constexpr size_t kMaxTreeProcesses = 4096, kMaxChildListBytes = 4096;
+constexpr size_t kMaxTreeProcesses = 4096;
 
 thread_local int64_t reaped_children_us = 0;
+
+#ifdef __APPLE__
+int64_t ticks_to_us(uint64_t ticks) {
+  mach_timebase_info_data_t timebase = {};
+  mach_timebase_info(&timebase);
+  return static_cast<int64_t>(ticks * timebase.numer / timebase.denom / 1000);
+}
+
+/// macOS counts for how long a process's threads have been runnable, which includes the time that they ran.
+std::optional<ThreadUsage> combined_thread_usage(pid_t process) {
+  proc_taskinfo task = {};
+  rusage_info_v4 times = {};
+  if (proc_pidinfo(process, PROC_PIDTASKINFO, 0, &task, sizeof task) != sizeof task ||
+      proc_pid_rusage(process, RUSAGE_INFO_V4, reinterpret_cast<rusage_info_t*>(&times)) != 0)
+    return std::nullopt;
+  const int64_t ran_us = ticks_to_us(times.ri_user_time + times.ri_system_time);
+  const int64_t waited_us = std::max<int64_t>(0, ticks_to_us(times.ri_runnable_time) - ran_us);
+  return ThreadUsage{
+      .id = process, .ready = task.pti_numrunning > 0, .progress = ran_us, .run_queue_delay_us = waited_us};
+}
+#endif
 
 std::optional<ThreadUsage> read_thread_usage(const std::string& directory) {
   const std::string text = read_proc_file(directory + "/stat");
@@ -51,6 +72,7 @@ std::optional<ThreadUsage> read_thread_usage(const std::string& directory) {
 
 void append_children([[maybe_unused]] pid_t parent, [[maybe_unused]] std::vector<pid_t>& ids) {
 #if defined(__linux__)
+  constexpr size_t kMaxChildListBytes = 4096;
   for (const pid_t thread : list_threads(parent)) {
     const std::string path = concat("/proc/", parent, "/task/", thread, "/children");
     const std::string list = read_proc_file(path).substr(0, kMaxChildListBytes);
@@ -104,14 +126,9 @@ std::optional<ProcessUsage> process_usage([[maybe_unused]] pid_t id, [[maybe_unu
                       static_cast<uint64_t>(pages * sysconf(_SC_PAGESIZE))};
 #elif defined(__APPLE__)
   proc_taskinfo task = {};
-  mach_timebase_info_data_t timebase = {};
-  if (proc_pidinfo(id, PROC_PIDTASKINFO, 0, &task, sizeof task) != sizeof task ||
-      mach_timebase_info(&timebase) != 0)
-    return std::nullopt;
-  const auto to_ms = [&](uint64_t ticks) {
-    return static_cast<int64_t>(ticks * timebase.numer / timebase.denom / 1'000'000);
-  };
-  return ProcessUsage{to_ms(task.pti_total_user), to_ms(task.pti_total_system), task.pti_resident_size};
+  if (proc_pidinfo(id, PROC_PIDTASKINFO, 0, &task, sizeof task) != sizeof task) return std::nullopt;
+  return ProcessUsage{ticks_to_us(task.pti_total_user) / 1000, ticks_to_us(task.pti_total_system) / 1000,
+                      task.pti_resident_size};
 #else
   return std::nullopt;
 #endif
@@ -135,9 +152,13 @@ std::vector<pid_t> list_threads(pid_t process) {
 
 std::vector<ThreadUsage> thread_usages(pid_t process) {
   std::vector<ThreadUsage> threads;
+#ifdef __APPLE__
+  if (const auto combined = combined_thread_usage(process)) threads.push_back(*combined);
+#else
   for (const pid_t id : list_threads(process))
     if (const auto thread = read_thread_usage(concat("/proc/", process, "/task/", id)))
       threads.push_back(*thread);
+#endif
   return threads;
 }
 

@@ -36,8 +36,9 @@ struct ThreadUsage {
   int64_t run_queue_delay_us = 0;  ///< Its total wait for a processor. A wait counts only once it has ended.
 };
 
-/// These return the live threads of a process. Only Linux reports them.
+/// Returns the live threads of a process. Only Linux reports them.
 std::vector<pid_t> list_threads(pid_t process);
+/// On macOS, one entry stands for all of the process's threads.
 std::vector<ThreadUsage> thread_usages(pid_t process);
 
 /// Returns whether a process would run if it were given a processor.
