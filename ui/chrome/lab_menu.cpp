@@ -138,7 +138,7 @@ void draw_scenario_menu(Context& context, const Rect& whole, float top, TopBarVi
     add_protocol_entry(menu, context.frame, whole, view);  // The title's button names the protocol.
   menu.add_command({.label = "Lessons and experiments…", .icon = icon::map}, cmd::Navigate{Section::course});
   if (context.frame.run != nullptr && !in_lms_package())
-    menu.add_command({.label = "Demonstrations", .icon = icon::step_forward}, cmd::Demonstrate{0});
+    menu.add_command({.label = "Go to the lab's start", .icon = icon::step_forward}, cmd::Demonstrate{0});
   menu.add_command({.label = "New empty lab", .icon = icon::flask, .enabled = !in_lms_package()},
                    cmd::LoadScenario{new_empty_lab(context.frame)});
   menu.add_command({.label = "My work…", .icon = icon::folder, .enabled = !in_lms_package()},

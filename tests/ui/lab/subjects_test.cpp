@@ -201,7 +201,7 @@ TEST_CASE("subjects: without a quorum, the last step says so, and its table agre
 
 TEST_CASE("subjects: Next opens a demonstration only if its label says so") {
   Lab lab;
-  CHECK(lab.find("First demonstration") != nullptr);
+  CHECK(lab.find("First experiment") != nullptr);
   lab.press("Propose");
   lab.press("Next");
   CHECK(lab.value("Scenario") == "Your cluster");
@@ -284,7 +284,7 @@ TEST_CASE("subjects: naming a run keeps its view, and the menu leads back to the
   press_key(lab, ImGuiKey_Enter);
   CHECK(lab.value("Scenario") == "Mine");
   CHECK(lab.headline() == headline);
-  for (const char* label : {"Scenario", "Demonstrations"}) lab.press(label);
+  for (const char* label : {"Scenario", "Go to the lab's start"}) lab.press(label);
   CHECK(lab.find("Replace a server") != nullptr);
 }
 

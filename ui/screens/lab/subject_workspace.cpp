@@ -366,8 +366,8 @@ void SubjectWorkspace::draw(Context& context, const Layout& layout, const Observ
     draw_strip(context, layout);
   NextButton next{.is_at_rest = view_->is_at_rest()};
   if (const size_t due = due_demonstration(context.selection); due != 0)
-    next = invites() ? NextButton{"First demonstration", "First demo", demonstrations()[due].title}
-                     : NextButton{"Next demonstration", "Next demo", demonstrations()[due].title};
+    next = invites() ? NextButton{"First experiment", "First run", demonstrations()[due].title}
+                     : NextButton{"Next experiment", "Next run", demonstrations()[due].title};
   next.is_automatic = pace_.is_on();
   next.shows_experiment = experiment_.is_open();
   next.is_calm = is_calm();

@@ -122,7 +122,7 @@ std::optional<Result<LecturePart>> LectureEditor::draw_shelf(Form& form, const W
   if (form.action("Title slide")) added = LecturePart{.title = "Title"};
   constexpr std::pair<const char*, Shelf> kShelves[] = {{"From My work", Shelf::work},
                                                         {"Lesson", Shelf::lessons},
-                                                        {"Demonstration", Shelf::demonstrations},
+                                                        {"Ready-made experiment", Shelf::demonstrations},
                                                         {"Comparison", Shelf::comparisons}};
   for (const auto& [name, shelf] : kShelves)
     if (form.choice("Add", name, shelf_ == shelf)) shelf_ = shelf_ == shelf ? Shelf::none : shelf;
