@@ -222,12 +222,29 @@ void use_source_line(App& app, BackgroundJobs& jobs, const cmd::UseSourceLine& c
 }
 
 /// Draws a few frames, so that what reacts to the frame before has settled. The last one stays in the back
-/// buffer.
-void draw_some(App& app, GLFWwindow* window, const Surface& surface, double& now_s) {
+/// buffer. Returns whether the app wants another.
+bool draw_some(App& app, GLFWwindow* window, const Surface& surface, double& now_s) {
+  bool wants_frame = false;
   for (int i = 0; i < 5; ++i) {
     if (i > 0) glfwSwapBuffers(window);
     glfwPollEvents();
-    draw(app, window, surface, now_s += 0.2);
+    wants_frame = draw(app, window, surface, now_s += 0.2);
+  }
+  return wants_frame;
+}
+
+/// Draws until the app has finished what it computes over many frames, such as a story or a verdict. The
+/// clock stands still meanwhile, so that no notice expires. A run that is playing is not waited for.
+void draw_until_at_rest(App& app, GLFWwindow* window, const Surface& surface, double& now_s) {
+  constexpr int kMaxFrames = 2000;
+  bool is_working = draw_some(app, window, surface, now_s);
+  for (int i = 0; is_working && !app.playing(); ++i) {
+    if (i == kMaxFrames) {
+      std::fprintf(stderr, "paxoscope-desktop: the screen is still changing after %d frames\n", kMaxFrames);
+      return;
+    }
+    glfwSwapBuffers(window);
+    is_working = draw(app, window, surface, now_s);
   }
 }
 
@@ -264,10 +281,10 @@ bool save_picture(const char* flag, const std::string& path, const Surface& surf
 int take_picture(App& app, GLFWwindow* window, const Surface& surface, const DesktopOptions& options) {
   app.set_reduced_motion(true);
   double now_s = 0;
-  draw_some(app, window, surface, now_s);
+  draw_until_at_rest(app, window, surface, now_s);
   for (const std::string& name : options.press) {
     if (!press(app, name)) return 2;
-    draw_some(app, window, surface, now_s);
+    draw_until_at_rest(app, window, surface, now_s);
   }
   for (const auto& [x, y] : options.drag) {
     ImGui::GetIO().AddMousePosEvent(x * options.scale, y * options.scale);

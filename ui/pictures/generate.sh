@@ -83,10 +83,10 @@ animation() {
   convert "${frames[@]}" -strip +dither -remap "$scratch/palette.png" -layers Optimize "ui/pictures/$1"
 }
 
-# browser FILE SCRIPT ARGUMENT…: a screenshot that needs the page itself.
+# browser FILE SCRIPT: a screenshot that needs the page itself.
 browser() {
   wanted "$1" || return 0
-  node "$2" "$scratch/$1" "${@:3}"
+  node "$2" "$scratch/$1"
   store "$1"
 }
 
@@ -110,7 +110,7 @@ desktop editor.png --press "For teachers" --press "Write a lesson" --press "Star
 desktop setup.png three-regions --at-us 3000000 --press Setup
 by_hand pending.png '#v1/lab/raft'
 desktop algorithm.png split-vote --at-event 4 --press Algorithm
-browser metrics.png tests/pictures/page_at_rest.mjs '#v1/three-regions/omnipaxos?at=1000' "More tools" Metrics
+desktop metrics.png '#v1/three-regions/omnipaxos?at=1000' --press "More tools" --press Metrics
 desktop recording.png "$scratch/run.jsonl" --at-us 1500000
 desktop own-code.png public/sample-failure.jsonl --theme dark
 desktop history.png tests/pictures/stale-read.edn --size 1280x620
