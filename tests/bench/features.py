@@ -24,6 +24,7 @@ ROOT = Path(__file__).resolve().parents[2]
 PROTOCOLS = ("omnipaxos", "raft", "multipaxos", "vr")
 GROWTH = 10
 PATIENCE_S = 120
+INCONCLUSIVE = 3  # The exit status of a search that has used its budget.
 CLUSTER = """protocols = ["{protocol}"]
 title = "Benchmark"
 duration = "{size}s"
@@ -69,6 +70,8 @@ SCREEN_FEATURES = {
     "clocks": ["Logical clocks"],
     "verdict": ["Verdict on progress"],
 }
+EXPLORE = "explore split-vote --goal violation --threads 1 --states {size}"
+LESSON = ROOT / "scenarios/break-votes.toml"
 # Features with inputs of their own, and the small one's size.
 OTHER_FEATURES = {
     "command, etcd trace": ([*COMMAND, *"run run.toml --protocol raft --trace out --trace-format etcd".split()], 12),
@@ -78,6 +81,11 @@ OTHER_FEATURES = {
     "command, fuzz servers": ([*COMMAND, *"fuzz --target server --jobs 1 --seeds {size}".split()], 30),
     "command, exam": ([*COMMAND, *"exam --seed 1 --count {size}".split()], 22),
     "command, check-history": ([*COMMAND, "check-history", "history.edn"], 20_000),
+    "command, explore": ([*COMMAND, *EXPLORE.split()], 50_000),
+    "command, lesson": ([*COMMAND, "lesson", str(LESSON), "--seeds", "{size}"], 20),
+    "command, solve logs": ([*COMMAND, "solve", "logs", "logs.txt"], 6),
+    "command, solve history": ([*COMMAND, "solve", "history", "history.txt"], 6),
+    "command, solve clocks": ([*COMMAND, "solve", "clocks", "clocks.txt"], 6),
     "API, vary": ([*PROBE, "api", "vary", "{size}"], 4),
 }
 # The library decides the same entries at both sizes, so these have no growth.
@@ -135,6 +143,28 @@ def history(operations: int) -> Iterator[str]:
                 yield f"{{:process {process}, :type :{kind}, :f :read, :value {result}}}\n"
 
 
+def typed_logs(entries: int) -> Iterator[str]:
+    """Yields five Raft logs of different lengths, with a new term at every fourth index."""
+    for lag, server in enumerate("ABCDE"):
+        yield f"{server}: {' '.join(str(1 + index // 4) for index in range(entries - lag))}\n"
+
+
+def typed_history(operations: int) -> Iterator[str]:
+    """Yields a writer and two readers, without times, so that every interleaving is possible."""
+    for process, kind in enumerate("WRR", 1):
+        yield f"P{process}: {' '.join(f'{kind}(x){value + 1}' for value in range(operations // 3))}\n"
+
+
+def typed_clocks(events: int) -> Iterator[str]:
+    """Yields two processes, of which the first sends a message at each event."""
+    for process, letter in enumerate("ab", 1):
+        yield f"P{process}: {' '.join(f'{letter}{number + 1}' for number in range(events // 2))}\n"
+    yield from (f"a{number + 1} -> b{number + 1}\n" for number in range(events // 2))
+
+
+INPUTS = {"history.edn": history, "logs.txt": typed_logs, "history.txt": typed_history, "clocks.txt": typed_clocks}
+
+
 def execute(arguments: list[str], directory: Path) -> Cost:
     """A program that writes cost.json reports its own cost, because only a part of its process counts."""
     reported = directory / "cost.json"
@@ -147,7 +177,8 @@ def execute(arguments: list[str], directory: Path) -> Cost:
     process.returncode = os.waitstatus_to_exitcode(status)
     if reported.exists():
         return Cost(**json.loads(reported.read_text()))
-    problem = {0: "", -signal.SIGTERM: "too slow"}.get(process.returncode, f"status {process.returncode}")
+    success = INCONCLUSIVE if "explore" in arguments else 0
+    problem = {success: "", -signal.SIGTERM: "too slow"}.get(process.returncode, f"status {process.returncode}")
     return Cost(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024, problem)
 
 
@@ -158,9 +189,9 @@ def measure(row: Row, checkout: Path, size: int) -> Cost:
         directory = Path(scratch)
         (directory / "run.toml").write_text(CLUSTER.format(protocol=row.protocol, fault=row.fault, size=size))
         commands = [row.arguments]
-        if "history.edn" in row.arguments:
-            with (directory / "history.edn").open("w") as file:
-                file.writelines(history(size))
+        for name in INPUTS.keys() & row.arguments:
+            with (directory / name).open("w") as file:
+                file.writelines(INPUTS[name](size))
         if "check-trace" in row.arguments:
             commands.insert(0, [*COMMAND, *COMMAND_FEATURES["live trace"].split()])
         for command in commands:
