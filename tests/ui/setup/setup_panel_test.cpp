@@ -47,8 +47,9 @@ TEST_CASE("setup panel: typed logs shrink the cluster, and a server can start do
 TEST_CASE("setup panel: a pasted spreadsheet keeps its tabs, however long it is") {
   Lab lab;
   lab.press("Initial logs as terms");
-  const std::string table =
-      "Server\t1\t2\tRemarks\r\nA\t1\t\t" + std::string(5000, 'x') + "\r\nB\t1\t2\t\r\n";
+  std::string remark;
+  while (remark.size() < 5000) remark += "very ";
+  const std::string table = "Server\t1\t2\tRemarks\r\nA\t1\t\t" + remark + "slow\r\nB\t1\t2\t\r\n";
   for (const char character : table) lab.app.paste(static_cast<char32_t>(character));
   lab.settle();
   lab.press("Apply and rerun");
