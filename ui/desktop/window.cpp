@@ -234,7 +234,7 @@ bool draw_some(App& app, GLFWwindow* window, const Surface& surface, double& now
 }
 
 /// Draws until the app has finished what it computes over many frames, such as a story or a verdict. The
-/// clock stands still meanwhile, so that no notice expires. A run that is playing is not waited for.
+/// clock is paused meanwhile, so that no notice expires. It does not wait for a run that is playing.
 void draw_until_at_rest(App& app, GLFWwindow* window, const Surface& surface, double& now_s) {
   constexpr int kMaxFrames = 2000;
   bool is_working = draw_some(app, window, surface, now_s);
