@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/hash_members.h"
+#include "base/shared.h"
 #include "multipaxos/acceptor.h"
 #include "multipaxos/learner.h"
 #include "multipaxos/progress_rules.h"
@@ -24,14 +25,14 @@ class Leader {
     return slot > decided && slot < next_slot(decided) ? proposals_[slot - decided - 1].accepted_by : 0;
   }
   void abandon_slots() { proposals_.clear(); }
-  void drop_queue() { queue_.clear(); }
+  void drop_queue() { queue_.own().clear(); }
 
   void handle_forward(ServerState<T>& server, const Forward<T>& forward) {
     const auto is_same = [&](const auto& other) { return other.origin == forward.origin; };
     const std::vector<Slot<T>>& open = server.storage.open;
-    const bool is_duplicate = std::any_of(queue_.begin(), queue_.end(), is_same) ||
+    const bool is_duplicate = std::any_of(queue_->begin(), queue_->end(), is_same) ||
                               (server.own.leads() && std::any_of(open.begin(), open.end(), is_same));
-    const bool has_room = proposals_.size() < kMaxOpenSlots && queue_.empty();
+    const bool has_room = proposals_.size() < kMaxOpenSlots && queue_->empty();
     const ForwardOutcome outcome = check_forward(server.own.role, is_duplicate, has_room);
     server.observer.report(ForwardChecked<T>{forward, outcome});
     if (outcome == ForwardOutcome::queue) enqueue(forward);
@@ -40,7 +41,7 @@ class Leader {
 
   /// Handles the proposals that arrived during phase 1.
   void handle_queue(ServerState<T>& server) {
-    for (const Forward<T>& forward : std::exchange(queue_, {})) handle_forward(server, forward);
+    for (const Forward<T>& forward : std::exchange(queue_.own(), {})) handle_forward(server, forward);
   }
 
   /// Phase 2a, in the next slot.
@@ -72,9 +73,10 @@ class Leader {
     if (server.decided() == before) return;
 
     server.send_to_each(server.others(), Decide{own.ballot, server.decided()});
-    while (!queue_.empty() && proposals_.size() < kMaxOpenSlots) {
-      const Forward<T> next = queue_.front();
-      queue_.erase(queue_.begin());
+    while (!queue_->empty() && proposals_.size() < kMaxOpenSlots) {
+      const Forward<T> next = queue_->front();
+      std::vector<Forward<T>>& queue = queue_.own();
+      queue.erase(queue.begin());
       propose(server, next.origin, next.value);
     }
   }
@@ -92,7 +94,10 @@ class Leader {
     }
   }
 
-  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(proposals_, queue_)); }
+  void add_to(Hasher& hasher) const {
+    PAXO_HASH_MEMBERS(hasher, add(proposals_), skip(queue_));
+    hasher.add(*queue_);
+  }
 
  private:
   struct OpenSlot {
@@ -123,13 +128,14 @@ class Leader {
     const auto is_same_server = [&](const Forward<T>& other) {
       return other.origin.server == forward.origin.server;
     };
-    if (static_cast<size_t>(std::count_if(queue_.begin(), queue_.end(), is_same_server)) >= kMaxRequests)
-      queue_.erase(std::find_if(queue_.begin(), queue_.end(), is_same_server));
-    queue_.push_back(forward);
+    std::vector<Forward<T>>& queue = queue_.own();
+    if (static_cast<size_t>(std::count_if(queue.begin(), queue.end(), is_same_server)) >= kMaxRequests)
+      queue.erase(std::find_if(queue.begin(), queue.end(), is_same_server));
+    queue.push_back(forward);
   }
 
-  std::vector<OpenSlot> proposals_;  ///< The slots in use after the decided prefix.
-  std::vector<Forward<T>> queue_;    ///< Proposals that wait for the end of phase 1, or for a slot.
+  std::vector<OpenSlot> proposals_;        ///< The slots in use after the decided prefix.
+  Shared<std::vector<Forward<T>>> queue_;  ///< Proposals that wait for the end of phase 1, or for a slot.
 };
 
 }  // namespace paxoscope::multipaxos::detail

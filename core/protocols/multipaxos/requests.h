@@ -9,6 +9,7 @@
 
 #include "base/hash_members.h"
 #include "base/result.h"
+#include "base/shared.h"
 #include "multipaxos/server_state.h"
 #include "replica/replica.h"
 
@@ -41,23 +42,22 @@ class Requests {
  public:
   using Request = PendingRequest<T>;
 
-  [[nodiscard]] const std::vector<Request>& pending() const { return pending_; }
+  [[nodiscard]] const std::vector<Request>& pending() const { return *pending_; }
   void move_results_to(std::vector<News<T>>& out) {
     for (News<T>& result : std::exchange(results_, {})) out.push_back(std::move(result));
   }
 
   Result<uint64_t> add(ServerState<T>& server, bool reads, const T& value) {
-    if (pending_.size() >= kMaxRequests)
+    if (pending_->size() >= kMaxRequests)
       return fail("too many proposals are pending at this server; try again later");
     server.observer.report(RequestReceived<T>{reads ? nullptr : &value, next_number_});
-    pending_.push_back({next_number_, reads, value});
-    offer(server, pending_.back());
+    offer(server, pending_.own().emplace_back(Request{next_number_, reads, value}));
     return next_number_++;
   }
 
   void offer_to_new_leader(ServerState<T>& server) {
     give_up(server, [&](const Request& request) { return request.offered_to != server.leader(); });
-    for (Request& request : pending_) offer(server, request);
+    for (Request& request : pending_.own()) offer(server, request);
   }
 
   void resend_overdue(ServerState<T>& server) {
@@ -65,7 +65,7 @@ class Requests {
     give_up(server, [&](const Request& request) {
       return request.offered_to != server.config.id && server.is_overdue(request.sent_at + patience);
     });
-    for (Request& request : pending_) {
+    for (Request& request : pending_.own()) {
       if (!server.is_overdue(request.sent_at)) continue;
       server.observer.report(RequestResent{request.number});
       offer(server, request);
@@ -77,7 +77,7 @@ class Requests {
   template <class Predicate>
   void give_up(const ServerState<T>& server, const Predicate& may_be_lost) {
     if (server.config.offers_again) return;
-    std::erase_if(pending_, [&](const Request& request) {
+    std::erase_if(pending_.own(), [&](const Request& request) {
       if (request.reads || request.offered_to == 0 || !may_be_lost(request)) return false;
       results_.push_back({.number = request.number, .reason = "the leader changed or could not be reached"});
       return true;
@@ -86,23 +86,24 @@ class Requests {
 
   /// Ends the request, if any, whose entry is in the slot that was just decided.
   void finish(const ServerState<T>& server, const Origin& origin) {
-    const auto own = std::find_if(pending_.begin(), pending_.end(), [&](const Request& request) {
+    std::vector<Request>& pending = pending_.own();
+    const auto own = std::find_if(pending.begin(), pending.end(), [&](const Request& request) {
       return origin_of(server, request) == origin;
     });
-    if (own == pending_.end()) return;
+    if (own == pending.end()) return;
     const LogIndex slot = server.decided();
     if (own->reads)
       results_.push_back({.number = own->number, .fate = Fate::readable, .index = slot});
     else
       results_.push_back(
           {.number = own->number, .fate = Fate::decided, .index = slot, .attempt = attempt_in(slot)});
-    pending_.erase(own);
+    pending.erase(own);
   }
 
   void handle_read_answer(ServerState<T>& server, const ReadAnswer& answer) {
     server.observer.report(ReadIndexReceived{answer.index, server.decided()});
     bool answers_read = false;
-    for (Request& request : pending_) {
+    for (Request& request : pending_.own()) {
       if (!request.reads || answer.name != origin_of(server, request)) continue;
       request.readable = answer.index;
       answers_read = true;
@@ -112,7 +113,7 @@ class Requests {
   }
 
   void finish_reads(LogIndex decided) {
-    std::erase_if(pending_, [&](const Request& request) {
+    std::erase_if(pending_.own(), [&](const Request& request) {
       if (!request.readable || *request.readable > decided) return false;
       results_.push_back({.number = request.number, .fate = Fate::readable, .index = decided});
       return true;
@@ -120,7 +121,8 @@ class Requests {
   }
 
   void add_to(Hasher& hasher) const {
-    PAXO_HASH_MEMBERS(hasher, add(next_number_, pending_), skip(results_));
+    PAXO_HASH_MEMBERS(hasher, add(next_number_), skip(pending_, results_));
+    hasher.add(*pending_);
   }
 
  private:
@@ -135,21 +137,21 @@ class Requests {
   /// A proposal that may not be offered again is either lost, or only slow. A Read follows it on the same
   /// connection, so the leader answers that only after it has sent the proposal's Accept, if it ever does.
   void ask_about_overdue(ServerState<T>& server) const {
-    const auto newest = std::find_if(pending_.rbegin(), pending_.rend(), [&](const Request& request) {
+    const auto newest = std::find_if(pending_->rbegin(), pending_->rend(), [&](const Request& request) {
       return !request.reads && request.offered_to != 0 && request.offered_to != server.config.id &&
              server.is_overdue(request.sent_at) && !has_slot(server, request);
     });
-    if (newest != pending_.rend())
+    if (newest != pending_->rend())
       server.send(newest->offered_to, Read{origin_of(server, *newest)}, kIncarnationWrite);
   }
 
   void give_up_if_lost(const ServerState<T>& server, const ReadAnswer& answer) {
     // With a full window, the leader queues proposals. And a slot that this server has missed may hold one.
     if (server.storage.open.size() >= kMaxOpenSlots || server.decided() < answer.index) return;
-    const auto asked = std::find_if(pending_.begin(), pending_.end(), [&](const Request& request) {
+    const auto asked = std::find_if(pending_->begin(), pending_->end(), [&](const Request& request) {
       return origin_of(server, request) == answer.name;
     });
-    if (asked == pending_.end()) return;
+    if (asked == pending_->end()) return;
     give_up(server, [&, last = asked->number](const Request& request) {
       return request.number <= last && !has_slot(server, request);
     });
@@ -178,7 +180,9 @@ class Requests {
   }
 
   uint64_t next_number_ = 1;
-  std::vector<Request> pending_;  ///< In the order of their numbers.
+  /// In the order of their numbers. A trace copies the server at each event, and most events leave this
+  /// alone.
+  Shared<std::vector<Request>> pending_;
   std::vector<News<T>> results_;
 };
 
