@@ -165,7 +165,12 @@ TEST_CASE("history times: they decide the verdict if they contradict the lines")
   }
 }
 
-TEST_CASE("history times: joined text logs are checked by their timestamps, and one log by its lines") {
+TEST_CASE("history times: a text log is checked by its lines, and refused if it may have been joined") {
+  const auto is_refused = [](const std::string& log) {
+    const test::Outcome outcome = checked(log);
+    return outcome.exit == 2 &&
+           has(outcome.err, ":3: by its timestamp, this event may be earlier than that on line 2");
+  };
   for (const char* start : {"INFO [10:00:", "n1 | 2024-01-02 10:00:"}) {
     const auto line = [&](const char* seconds, const char* text) {
       return concat(start, seconds, "] jepsen.util - ", text, "\n");
@@ -174,18 +179,23 @@ TEST_CASE("history times: joined text logs are checked by their timestamps, and 
     const auto read_nil = [&](const char* from, const char* to) {
       return line(from, "1 :invoke :read nil") + line(to, "1 :ok :read nil");
     };
-    CHECK(checked(read_nil("05,300", "05,400") + write).exit == 1);
-    CHECK(checked(write + read_nil("05,010", "05,020")).exit == 0);
-    CHECK(checked(write + read_nil("01,000", "05,300")).exit == 0);
-    // The read began after its line was written, however early its thread had taken the time.
-    CHECK(checked(write + read_nil("05,199", "05,300")).exit == 1);
+    CHECK(checked(write + read_nil("05,300", "05,400")).exit == 1);
+    CHECK(is_refused(read_nil("05,300", "05,400") + write));
+    CHECK(is_refused(write + read_nil("05,010", "05,020")));
+    CHECK(is_refused(write + read_nil("05,199", "05,300")));
     // A process that goes on shows that the logger's clock was set back.
     CHECK(checked(read_nil("04,000", "04,100") + write + read_nil("01,000", "01,100")).exit == 1);
   }
-  const std::string before_midnight = "[23:59:58] 0 :invoke :write 1\n[23:59:59] 0 :ok :write 1\n";
-  const std::string after_midnight = "[00:00:01] 1 :invoke :read nil\n[00:00:02] 1 :ok :read nil\n";
-  CHECK(checked(before_midnight + after_midnight).exit == 1);
-  CHECK(checked(after_midnight + before_midnight).exit == 1);
+  const auto stale_read = [](const char* written, const char* read) {
+    return concat(written, " 0 :invoke :write 1\n", written, " 0 :ok :write 1\n", read,
+                  " 1 :invoke :read nil\n", read, " 1 :ok :read nil\n");
+  };
+  CHECK(checked(stale_read("[23:59:59]", "[00:00:01]")).exit == 1);
+  CHECK(checked(stale_read("[2024-01-02 07:00:00]", "[2024-01-02 20:00:00]")).exit == 1);
+  CHECK(is_refused(stale_read("[02:59:59]", "[02:00:01]")));
+  CHECK(is_refused(stale_read("[00:00:01]", "[23:59:59]")));
+  CHECK(is_refused(stale_read("[07:00:00]", "[20:00:00]")));
+  CHECK(is_refused(stale_read("[20:00:00]", "[07:00:00]")));
 }
 
 TEST_CASE("history times: if they contradict the lines and give no order, the history is refused") {

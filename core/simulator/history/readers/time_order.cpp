@@ -118,32 +118,36 @@ bool TimeOrder::contradicts_lines() const {
   return false;
 }
 
-/// If the times have no dates, gives each the day on which it is nearest to the previous one.
+/// If the times have no dates, gives each the last day on which it is at most an hour after the previous one.
+/// After a longer jump, it could as well be an earlier time in another log.
 void TimeOrder::continue_past_midnight() {
-  constexpr double kDayNs = 86'400e9;
+  constexpr double kHourNs = 3'600e9, kDayNs = 24 * kHourNs;
   if (static_cast<double>(origin_.value_or(0)) > 2 * kDayNs) return;
   for (size_t i = 1; i < stamps_.size(); ++i)
-    stamps_[i].time += kDayNs * std::round((stamps_[i - 1].time - stamps_[i].time) / kDayNs);
+    stamps_[i].time += kDayNs * std::floor((stamps_[i - 1].time + kHourNs - stamps_[i].time) / kDayNs);
 }
 
 /// One logger's lines are in a valid order, even if its clock is set back or a thread writes its line late.
-/// So the times count only where one group of processes ends, and another begins earlier than that.
-bool TimeOrder::has_joined_logs(size_t processes) const {
-  constexpr double kMaxDelayNs = 1e9;  // Between taking an invocation's time and writing its line.
+/// But if one group of processes ends and the next has an earlier time, the logs may have been joined, and
+/// nothing tells whether the lines or the times are right.
+Result<void> TimeOrder::check_is_one_log(size_t processes) const {
   std::vector<size_t> last_positions(processes);
   for (size_t i = 0; i < stamps_.size(); ++i)
     if (stamps_[i].role != EventRole::other) last_positions[stamps_[i].process] = i;
-  double latest = std::numeric_limits<double>::lowest(), latest_before_group = latest;
+  const Stamp *latest = nullptr, *latest_before_group = nullptr;
   for (size_t i = 0, group_end = 0; i < stamps_.size(); ++i) {
     const Stamp& stamp = stamps_[i];
     if (!stamp.has_time || stamp.role == EventRole::other) continue;
     if (i > group_end) latest_before_group = latest;
     group_end = std::max(group_end, last_positions[stamp.process]);
-    if (stamp.time + (stamp.role == EventRole::invocation ? kMaxDelayNs : 0) < latest_before_group)
-      return true;
-    latest = std::max(latest, stamp.time);
+    if (latest_before_group != nullptr && stamp.time < latest_before_group->time)
+      return fail_at(stamp.line, concat("by its timestamp, this event may be earlier than that on line ",
+                                        latest_before_group->line,
+                                        ". If you have joined several logs, sort the lines by time. If they "
+                                        "are in real-time order, remove the timestamps"));
+    if (latest == nullptr || stamp.time >= latest->time) latest = &stamp;
   }
-  return false;
+  return {};
 }
 
 Result<std::vector<size_t>> TimeOrder::sorted_positions(size_t processes) const {
@@ -186,7 +190,8 @@ Result<std::vector<size_t>> TimeOrder::sorted_positions(size_t processes) const 
 Result<void> TimeOrder::apply(RecordedHistory& history) {
   const bool is_log = history.format == Format::log_text;
   if (is_log) continue_past_midnight();
-  if (!contradicts_lines() || (is_log && !has_joined_logs(history.processes.size()))) return {};
+  if (!contradicts_lines()) return {};
+  if (is_log) return check_is_one_log(history.processes.size());
   const Result<std::vector<size_t>> order = sorted_positions(history.processes.size());
   if (!order) return tl::unexpected<Error>(order.error());
   std::vector<uint64_t> numbers(order->size());

@@ -22,7 +22,7 @@ class TimeOrder {
   /// Adds the file's next event. `process` is an index into `RecordedHistory::processes`.
   void add(const Event& event, EventRole role, uint32_t process = 0);
   /// Renumbers the events of `history` by their times if those contradict the order of the lines. Fails if
-  /// the times give no order either.
+  /// the times give no order either, or if a text log may have been joined from several.
   Result<void> apply(RecordedHistory& history);
 
  private:
@@ -36,7 +36,7 @@ class TimeOrder {
 
   [[nodiscard]] bool contradicts_lines() const;
   void continue_past_midnight();
-  [[nodiscard]] bool has_joined_logs(size_t processes) const;
+  [[nodiscard]] Result<void> check_is_one_log(size_t processes) const;
   /// Returns the positions in `stamps_` in the order of their times.
   [[nodiscard]] Result<std::vector<size_t>> sorted_positions(size_t processes) const;
 
