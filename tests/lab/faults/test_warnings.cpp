@@ -208,9 +208,9 @@ TEST_CASE("errors: a built-in scenario loads as a file, also if it was saved wit
     saved.world = scenario->world;
     for (const char* protocol : {"raft", "vr-diskless"}) {
       saved.protocols = {protocol};
+      const std::string written = write_scenario(saved).value();
       std::string text;
-      for (const char character : write_scenario(saved).value())
-        text += character == '\n' ? "\r\n" : std::string(1, character);
+      for (const char character : written) text += character == '\n' ? "\r\n" : std::string(1, character);
       // A few setups are valid only with a disabled rule.
       CHECK(load_scenario_file(text, "x").has_value() == load_scenario(text, "x").has_value());
     }
