@@ -168,8 +168,7 @@ TEST_CASE("history times: they decide the verdict if they contradict the lines")
 TEST_CASE("history times: a text log is checked by its lines, and refused if it may have been joined") {
   const auto is_refused = [](const std::string& log) {
     const test::Outcome outcome = checked(log);
-    return outcome.exit == 2 &&
-           has(outcome.err, ":3: by its timestamp, this event may be earlier than that on line 2");
+    return outcome.exit == 2 && has(outcome.err, ":3: ") && has(outcome.err, "line 2, so several logs may");
   };
   for (const char* start : {"INFO [10:00:", "n1 | 2024-01-02 10:00:"}) {
     const auto line = [&](const char* seconds, const char* text) {
@@ -183,8 +182,16 @@ TEST_CASE("history times: a text log is checked by its lines, and refused if it 
     CHECK(is_refused(read_nil("05,300", "05,400") + write));
     CHECK(is_refused(write + read_nil("05,010", "05,020")));
     CHECK(is_refused(write + read_nil("05,199", "05,300")));
-    // A process that goes on shows that the logger's clock was set back.
-    CHECK(checked(read_nil("04,000", "04,100") + write + read_nil("01,000", "01,100")).exit == 1);
+    // Two logs may both number their processes from 0.
+    CHECK(is_refused(line("05,300", "0 :invoke :read nil") + line("05,400", "0 :ok :read 1") + write));
+    // The read began after its line was written, however early its thread had taken the time.
+    const std::string goes_on = line("06,000", "0 :invoke :read nil");
+    CHECK(checked(write + read_nil("05,199", "05,300") + goes_on).exit == 1);
+    CHECK(is_refused(write + read_nil("01,000", "01,100") + goes_on));
+    // An operation that spans the lines shows that one logger's clock was set back.
+    CHECK(checked(line("05,000", "2 :invoke :write 2") + write + read_nil("01,000", "01,100") +
+                  line("01,200", "2 :info :write 2") + read_nil("01,300", "01,400"))
+              .exit == 1);
   }
   const auto stale_read = [](const char* written, const char* read) {
     return concat(written, " 0 :invoke :write 1\n", written, " 0 :ok :write 1\n", read,

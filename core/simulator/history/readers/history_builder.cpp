@@ -194,7 +194,7 @@ Result<void> HistoryBuilder::complete(const Event& event, size_t index, std::str
   const bool cas = operation.kind == HistoryKind::cas;
   const bool mismatch = outcome == "fail" && cas && options_.failed_cas_is_mismatch;
   const bool is_definite = outcome == "ok" || mismatch;
-  times_.add(event, is_definite ? TimeOrder::EventRole::completion : TimeOrder::EventRole::other,
+  times_.add(event, is_definite ? TimeOrder::EventRole::completion : TimeOrder::EventRole::abandonment,
              record.process);
   if (!is_definite) {
     failed_[index] = outcome == "fail";

@@ -16,6 +16,12 @@
 namespace paxoscope::histories {
 namespace {
 
+constexpr double kDayNs = 86'400e9;
+/// Between a thread's taking the time and its writing the line.
+constexpr double kMaxLineDelayNs = 1e9;
+/// After a longer pause, a time without a date could as well be an earlier one in another log.
+constexpr double kMaxUndatedPauseNs = 3'600e9;
+
 /// Returns the nanoseconds since 1970 of a text such as "2024-01-02T03:04:05.678+01:00".
 std::optional<int64_t> parse_timestamp(const std::string& text) {
   int year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0, length = 0;
@@ -109,7 +115,7 @@ void TimeOrder::add(const Event& event, EventRole role, uint32_t process) {
 bool TimeOrder::contradicts_lines() const {
   double latest_invocation = std::numeric_limits<double>::lowest(), latest_completion = latest_invocation;
   for (const Stamp& stamp : stamps_) {
-    if (!stamp.has_time || stamp.role == EventRole::other) continue;
+    if (!stamp.has_time || !stamp.affects_verdict()) continue;
     const bool invokes = stamp.role == EventRole::invocation;
     if (stamp.time < (invokes ? latest_completion : latest_invocation)) return true;
     double& latest = invokes ? latest_invocation : latest_completion;
@@ -118,34 +124,37 @@ bool TimeOrder::contradicts_lines() const {
   return false;
 }
 
-/// If the times have no dates, gives each the last day on which it is at most an hour after the previous one.
-/// After a longer jump, it could as well be an earlier time in another log.
-void TimeOrder::continue_past_midnight() {
-  constexpr double kHourNs = 3'600e9, kDayNs = 24 * kHourNs;
-  if (static_cast<double>(origin_.value_or(0)) > 2 * kDayNs) return;
-  for (size_t i = 1; i < stamps_.size(); ++i)
-    stamps_[i].time += kDayNs * std::floor((stamps_[i - 1].time + kHourNs - stamps_[i].time) / kDayNs);
-}
-
-/// One logger's lines are in a valid order, even if its clock is set back or a thread writes its line late.
-/// But if one group of processes ends and the next has an earlier time, the logs may have been joined, and
-/// nothing tells whether the lines or the times are right.
+/// One logger's lines are in a valid order, whatever its clock says. But where the times go back and no
+/// operation spans the two lines, two logs may have been joined, and nothing tells which order is right.
 Result<void> TimeOrder::check_is_one_log(size_t processes) const {
-  std::vector<size_t> last_positions(processes);
-  for (size_t i = 0; i < stamps_.size(); ++i)
-    if (stamps_[i].role != EventRole::other) last_positions[stamps_[i].process] = i;
-  const Stamp *latest = nullptr, *latest_before_group = nullptr;
-  for (size_t i = 0, group_end = 0; i < stamps_.size(); ++i) {
+  std::vector<size_t> last_positions(processes), operation_ends(stamps_.size());
+  for (size_t i = 0; i < stamps_.size(); ++i) {
+    if (stamps_[i].role == EventRole::other) continue;
+    const size_t previous = std::exchange(last_positions[stamps_[i].process], i);
+    if (stamps_[i].role != EventRole::invocation) operation_ends[previous] = i;
+  }
+  const bool has_dates = static_cast<double>(origin_.value_or(0)) > 2 * kDayNs;
+  const Stamp* previous = nullptr;
+  for (size_t i = 0, spanned_until = 0; i < stamps_.size(); ++i) {
     const Stamp& stamp = stamps_[i];
-    if (!stamp.has_time || stamp.role == EventRole::other) continue;
-    if (i > group_end) latest_before_group = latest;
-    group_end = std::max(group_end, last_positions[stamp.process]);
-    if (latest_before_group != nullptr && stamp.time < latest_before_group->time)
-      return fail_at(stamp.line, concat("by its timestamp, this event may be earlier than that on line ",
-                                        latest_before_group->line,
-                                        ". If you have joined several logs, sort the lines by time. If they "
-                                        "are in real-time order, remove the timestamps"));
-    if (latest == nullptr || stamp.time >= latest->time) latest = &stamp;
+    if (stamp.role == EventRole::other || !stamp.has_time) continue;
+    const Stamp* before = std::exchange(previous, &stamp);
+    const bool is_spanned = i <= spanned_until;
+    spanned_until = std::max(spanned_until, operation_ends[i]);
+    if (before == nullptr || is_spanned) continue;
+
+    double step = stamp.time - before->time;
+    if (!has_dates) step += kDayNs * std::floor((kMaxUndatedPauseNs - step) / kDayNs);
+    // A thread may write its line after that of another thread, which took the time later and goes on.
+    const bool may_be_late = stamp.process != before->process && last_positions[before->process] > i;
+    if (step >= (may_be_late ? -kMaxLineDelayNs : 0)) continue;
+    return fail_at(
+        stamp.line,
+        concat(stamp.time < before->time ? "this event's timestamp is earlier than"
+                                         : "this event's timestamp has no date, and is over an hour after",
+               " that on line ", before->line,
+               ", so several logs may have been joined. If so, sort their lines by time. If the "
+               "lines are in real-time order, remove the timestamps"));
   }
   return {};
 }
@@ -158,7 +167,7 @@ Result<std::vector<size_t>> TimeOrder::sorted_positions(size_t processes) const 
   std::vector<std::optional<size_t>> previous(processes);
   for (size_t i = 0; i < stamps_.size(); ++i) {
     const Stamp& stamp = stamps_[i];
-    if (stamp.role == EventRole::other) continue;
+    if (!stamp.affects_verdict()) continue;
     if (!stamp.has_time) return unusable_times(stamp.line, "this event has no time");
     const std::optional<size_t> before = std::exchange(previous[stamp.process], i);
     if (before && stamp.time < stamps_[*before].time)
@@ -188,10 +197,8 @@ Result<std::vector<size_t>> TimeOrder::sorted_positions(size_t processes) const 
 }
 
 Result<void> TimeOrder::apply(RecordedHistory& history) {
-  const bool is_log = history.format == Format::log_text;
-  if (is_log) continue_past_midnight();
+  if (history.format == Format::log_text) return check_is_one_log(history.processes.size());
   if (!contradicts_lines()) return {};
-  if (is_log) return check_is_one_log(history.processes.size());
   const Result<std::vector<size_t>> order = sorted_positions(history.processes.size());
   if (!order) return tl::unexpected<Error>(order.error());
   std::vector<uint64_t> numbers(order->size());

@@ -15,8 +15,9 @@ class TimeOrder {
  public:
   enum class EventRole : uint8_t {
     invocation,
-    completion,  ///< A completion with a definite outcome, which later invocations must follow.
-    other,       ///< An event whose position does not affect the verdict.
+    completion,   ///< A completion with a definite outcome, which later invocations must follow.
+    abandonment,  ///< Any other completion.
+    other,        ///< An event that belongs to no operation.
   };
 
   /// Adds the file's next event. `process` is an index into `RecordedHistory::processes`.
@@ -32,10 +33,13 @@ class TimeOrder {
     uint32_t process = 0;
     EventRole role = EventRole::other;
     bool has_time = false;
+
+    [[nodiscard]] bool affects_verdict() const {
+      return role == EventRole::invocation || role == EventRole::completion;
+    }
   };
 
   [[nodiscard]] bool contradicts_lines() const;
-  void continue_past_midnight();
   [[nodiscard]] Result<void> check_is_one_log(size_t processes) const;
   /// Returns the positions in `stamps_` in the order of their times.
   [[nodiscard]] Result<std::vector<size_t>> sorted_positions(size_t processes) const;
