@@ -28,7 +28,9 @@ void write_lines(const LineWriter& lines, const AcceptancesCounted& count) {
   const uint32_t acceptors = count_of(config.acceptors());
   lines.step("learn.intersect", Switch::S5_intersect, config.promises + config.accepts <= acceptors,
              "{} + {} > {}", {config.promises, config.accepts, acceptors});
-  lines.run("learn.decide", "{}", {count.accepted.value});
+  // One step can count several ballots, so this line names the deciding one for the step's sentences.
+  lines.run("learn.decide", "{}",
+            {count.accepted.value, count.accepted.ballot, line_servers(acceptances.in_ballot)});
 }
 
 void write_notes(const NoteWriter& notes, const AcceptancesCounted& count) {

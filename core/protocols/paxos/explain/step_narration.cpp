@@ -14,7 +14,7 @@ when start.on(promised, accepted ballot, accepted value)
 | Its disk holds a promise of ballot {promised}, and no accepted value.
 | Its disk holds no promise and no accepted value.
 
-when learn.decide(value) learn.on(ballot) learn.add(accepted by)
+when learn.decide(value, ballot, accepted by)
 = [{unsafe}] {s} takes {value} for chosen.
 = {s} learns that {value} is chosen.
 - [learn.ballot!] It adds up acceptances of {value} from different ballots.
