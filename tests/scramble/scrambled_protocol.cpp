@@ -179,6 +179,9 @@ class ScrambledReplica final : public Replica<Command> {
     return original_->fetch_decided(applied, last);
   }
   std::vector<FetchedEntries<Command>> take_fetched() override { return original_->take_fetched(); }
+  std::span<const UnstoredAcceptance> unstored_acceptances() const override {
+    return original_->unstored_acceptances();
+  }
   bool only_relays(const Envelope& message) const override { return original_->only_relays(message); }
 
  private:

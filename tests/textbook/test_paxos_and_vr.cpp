@@ -19,11 +19,12 @@ namespace paxoscope::paxos_and_vr_test {
 /// A textbook cluster in which no message arrives and no timer expires unless the test says so.
 class ManualCluster {
  public:
-  explicit ManualCluster(const std::string& protocol, const std::string& optimization = "", int servers = 3)
+  explicit ManualCluster(const std::string& protocol, const std::string& optimization = "", int servers = 3,
+                         const char* disk_latency = "0ms")
       : run_(test::start(test::load(concat(
             "title = \"Manual\"\nprotocols = [\"", protocol, "\"]\nduration = \"1s\"\n[cluster]\nservers = ",
             servers, "\nelection_timeout = \"50s\"\nresend = \"50s\"\n[network]\nlatency = \"5s\"\n",
-            "[options]\ntextbook = true\n",
+            "[disk]\nlatency = \"", disk_latency, "\"\n[options]\ntextbook = true\n",
             optimization.empty() ? "" : concat("[optimizations]\n", optimization, " = true\n"))))) {}
 
   /// Performs actions that are separated by semicolons. A message's name and link deliver that message.
@@ -34,6 +35,14 @@ class ManualCluster {
       const Result<void> done = run_->perform(test::action(is_message ? "deliver " + step : step));
       REQUIRE_MESSAGE(done.has_value(), concat(step, ": ", done ? "" : done.error().text));
     }
+    CHECK_FALSE(run_->violated());
+  }
+
+  /// Performs the actions, and then plays events until every disk is idle.
+  void play_and_write(const std::string& script) {
+    play(script);
+    const auto is_writing = [](const World::Host& host) { return host.disk.next() != nullptr; };
+    while (std::ranges::any_of(run_->world().hosts(), is_writing)) run_->seek(run_->event() + 1);
     CHECK_FALSE(run_->violated());
   }
 
@@ -115,6 +124,35 @@ TEST_CASE("textbook Paxos: accepting promises nothing, but the highest-numbered 
   optimized.play(script);
   CHECK(optimized.sent() == "");
   CHECK(optimized.promised('E') == "2·B");
+}
+
+TEST_CASE("textbook Paxos: a lower ballot that an acceptor does not store counts towards its quorum") {
+  // Servers A and C accept ballot 1. E gets the Accept of ballot 2 first, and so stores only that.
+  const auto two_ballots = [](const char* disk_latency) {
+    ManualCluster paper("paxos", "", 5, disk_latency);
+    for (const char* script :
+         {"prepare A 1 x", "Prepare A>C; Prepare A>D", "Promise C>A; Promise D>A",
+          "Accept A>C; prepare B 2 y", "Prepare B>C; Prepare B>D", "Promise C>B; Promise D>B"})
+      paper.play_and_write(script);
+    return paper;
+  };
+  for (const char* disk_latency : {"0ms", "10ms"}) {
+    ManualCluster paper = two_ballots(disk_latency);
+    paper.play_and_write("Accept B>E");
+    CHECK(paper.run().observe({}).chosen_length == 0);
+    paper.play("Accept A>E");
+    CHECK(paper.run().observe({}).chosen_length == 1);
+    paper.play("Accepted C>A; Accepted E>A; Accepted E>A");
+    CHECK(paper.disk('A').facts().decided == 1);
+  }
+
+  // Until ballot 2 is on disk, a crash would take back both acceptances.
+  ManualCluster slow = two_ballots("10ms");
+  slow.play("Accepted A>E; Accepted C>E; Accept B>E; Accept A>E");
+  CHECK(slow.run().observe({}).chosen_length == 0);
+  slow.play_and_write("");
+  slow.run().seek(slow.run().observe({1, 1}).chosen.at(0).event);
+  CHECK(slow.run().observe({}).event.reasons.starts_with("A, C and E have accepted it in ballot 1·A"));
 }
 
 TEST_CASE("Paxos: 'prepare' chooses any ballot number that the proposer has not used") {

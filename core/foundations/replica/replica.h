@@ -4,6 +4,7 @@
 
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -132,6 +133,15 @@ struct FetchedEntries {
   std::shared_ptr<const typename StateOf<T>::Type> state = {};  ///< If not null: the state before index `first`.
 };
 
+/// A proposal that an acceptor has accepted but not stored, because it holds one with a higher ballot.
+struct UnstoredAcceptance {
+  Epoch ballot;
+  uint64_t identity = 0;  ///< Of its value, as in Durable::identity().
+
+  auto operator<=>(const UnstoredAcceptance&) const = default;
+  void add_to(Hasher& hasher) const { hasher.add(ballot, identity); }
+};
+
 enum class Compaction : uint8_t {
   here,        ///< a snapshot takes the entries' place at this server alone
   everywhere,  ///< likewise at all members; it must lead
@@ -212,6 +222,8 @@ class Replica {
   virtual bool defer_writes() { return false; }
   /// Draws its later random timeouts from this seed, in place of Start::seed. Raft also redraws the running one.
   virtual void reseed(uint64_t) {}
+  /// Returns the acceptances since it started that count towards a quorum although no disk shows them.
+  virtual std::span<const UnstoredAcceptance> unstored_acceptances() const { return {}; }
 };
 
 struct Start {

@@ -1,5 +1,7 @@
 #include "paxos/acceptor.h"
 
+#include <algorithm>
+
 #include "paxos/progress_rules.h"
 #include "paxos/safety_rules.h"
 
@@ -34,6 +36,7 @@ void Acceptor::handle_accept(ServerState& server, ServerId proposer, const Accep
   if (outcome == AcceptOutcome::reject) return reject(server, proposer, accept.ballot);
   rejections_of(proposer) = 0;
   if (outcome == AcceptOutcome::accept) store_proposal(server, accept);
+  if (outcome == AcceptOutcome::accept_but_keep_higher) note_unstored(accept);
 
   // The proposer needs the outcome for its client, even if it is not a learner.
   const ServerSet recipients = (server.config.members & server.config.roles.learners) | server_bit(proposer);
@@ -52,6 +55,12 @@ void Acceptor::store_proposal(ServerState& server, const Accept& accept) {
   stable.accepted = accept.ballot;
   stable.value = accept.value;
   stable.promised = promise_after_accepting(accept.ballot, stable.promised, server.rules);
+}
+
+void Acceptor::note_unstored(const Accept& accept) {
+  const UnstoredAcceptance acceptance{epoch_of(accept.ballot), accept.value.identity()};
+  const auto at = std::lower_bound(unstored_.begin(), unstored_.end(), acceptance);
+  if (at == unstored_.end() || *at != acceptance) unstored_.insert(at, acceptance);
 }
 
 /// Safety needs no reply. A Refused only saves the proposer from waiting for its timeout.

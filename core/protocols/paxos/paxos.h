@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <vector>
 
 #include "base/hash_members.h"
@@ -74,6 +75,7 @@ class Paxos {
   /// Returns the acceptors that have replied to the proposer in this phase.
   ServerSet answered() const { return proposer_.replied(); }
   const std::vector<Request>& requests() const { return proposer_.requests(); }
+  std::span<const UnstoredAcceptance> unstored_acceptances() const { return acceptor_.unstored(); }
   /// Returns the invariant that this server has seen violated, or null.
   const char* broken_fact() const {
     return learner_.has_seen_conflict() ? "a learned value never changes" : nullptr;

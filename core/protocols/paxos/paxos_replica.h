@@ -93,6 +93,7 @@ class PaxosReplica final : public CodedReplica<Command, PaxosReplica, paxos::Pax
   void describe(const LogWindow& window, ServerView& view) const override;
   void fire(std::string_view) override { server_.fire_timer(); }
   void reseed(uint64_t seed) override { server_.reseed(seed); }
+  std::span<const UnstoredAcceptance> unstored_acceptances() const override { return server_.unstored_acceptances(); }
   void trace_lines(LineTracer tracer) override { server_.trace_lines(tracer); }
 
  private:

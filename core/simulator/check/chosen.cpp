@@ -53,7 +53,7 @@ void ChosenLog::look(const World& world) {
   // Instant disks have no versions. Their writes are worth watching where a look visits every undecided slot.
   const bool has_same_log = world.config().disk.max_us != 0 ? !world.config().disk.values_first : has_same_write && world.traits().has_gaps;
   const bool is_unchanged = has_same_disk && has_same_log && host->server && host->facts.decided <= server.decided() &&
-                            world.traits().has_log && world.marked() == 0;
+                            world.traits().has_log && world.marked() == 0 && host->server->unstored_acceptances().empty();
   if (!is_unchanged) look_at(world, position);
 }
 
@@ -96,15 +96,7 @@ void ChosenLog::look_at_log(const World& world, size_t position) {
   // Where one is enough, it has accepted the end of its configuration and gone on to the next one at once.
   if (Round* round = ended ? accept(host.id, before, now.sealed) : nullptr) count(world, *round, before.quorum, now.sealed);
   if (Round* round = now.ballot ? accept(host.id, now, now.length) : nullptr; round != nullptr && may_share_ballots) {
-    // Only acceptors that hold the same value form a quorum.
-    Round agreeing = *round;
-    for (size_t i = 0; i < servers_.size(); ++i) {
-      const auto& other = world.hosts()[i];
-      if (servers_[i].accepted.ballot == now.ballot && world.disk_of(other).identity(1) != world.disk_of(host).identity(1))
-        agreeing.accepted[identity_of(other.id) - 1] = 0;
-    }
-    count(world, agreeing, now.quorum, now.length);
-    round->counted = agreeing.counted;
+    count_value(world, *round, now.quorum, world.disk_of(host).identity(1));
   } else if (round != nullptr) {
     // Of the membership that counts for an entry knows whoever holds it; of the one that its leader counts by, that one.
     count(world, *round, now.quorum, now.length);
@@ -121,7 +113,29 @@ void ChosenLog::look_at_log(const World& world, size_t position) {
       if (led.ballot.configuration == quorum.configuration && led.ballot.number == host.facts.promised.number)
         count(world, led, quorum, decided);
   }
+  // A crash cannot take such an acceptance back once the higher ballot is on disk.
+  if (host.server)
+    for (const UnstoredAcceptance& lower : host.server->unstored_acceptances())
+      if (Round* round = lower.ballot < now.ballot ? accept(host.id, {lower.ballot, 1, 0, now.quorum}, 1) : nullptr)
+        count_value(world, *round, now.quorum, lower.identity);
   if (learns) server.learnt.append({decided, world.now_us()});
+}
+
+void ChosenLog::count_value(const World& world, Round& round, const Quorum& quorum, uint64_t identity) {
+  Round agreeing = round;
+  for (size_t i = 0; i < servers_.size(); ++i) {
+    const auto& other = world.hosts()[i];
+    bool dissents = servers_[i].accepted.ballot == round.ballot && world.disk_of(other).identity(1) != identity;
+    if (other.server)
+      for (const UnstoredAcceptance& lower : other.server->unstored_acceptances()) {
+        if (lower.ballot != round.ballot) continue;
+        dissents = lower.identity != identity;
+        if (!dissents) break;
+      }
+    if (dissents) agreeing.accepted[identity_of(other.id) - 1] = 0;
+  }
+  count(world, agreeing, quorum, 1, identity);
+  round.counted = agreeing.counted;
 }
 
 /// Each entry for itself: it may be chosen before those ahead of it.
@@ -223,16 +237,16 @@ void ChosenLog::settle_slots(const World& world, size_t position) {
   if (decided > servers_[position].decided()) servers_[position].learnt.append({decided, world.now_us()});
 }
 
-void ChosenLog::count(const World& world, Round& round, const Quorum& quorum, LogIndex most) {
+void ChosenLog::count(const World& world, Round& round, const Quorum& quorum, LogIndex most, uint64_t identity) {
   const LogIndex chosen = std::min(reached(round, quorum), most);
   if (chosen <= round.counted) return;
   const ServerSet members = quorum.members | quorum.outgoing;
+  const auto entry_at = [&](LogIndex index) -> Entry {
+    return {identity != 0 ? identity : identity_at(world, round, index), world.event(), world.now_us(), holders(round, members, index), round.ballot};
+  };
   for (LogIndex index = std::exchange(round.counted, chosen) + 1; index <= std::min(chosen, length()); ++index)
-    note_replaced(index, {identity_at(world, round, index), world.event(), world.now_us(), holders(round, members, index), round.ballot});
-  while (length() < chosen) {
-    const LogIndex index = length() + 1;
-    entries_.append({identity_at(world, round, index), world.event(), world.now_us(), holders(round, members, index), round.ballot});
-  }
+    note_replaced(index, entry_at(index));
+  while (length() < chosen) entries_.append(entry_at(length() + 1));
 }
 
 /// Of those who have accepted it in this ballot; who is still in it holds it for certain.

@@ -108,7 +108,10 @@ class ChosenLog {
   /// Moves the chosen entries that no longer follow a gap into `entries_`, and records what the server has learned.
   void settle_slots(const World& world, size_t position);
   void look_at_registers(const World& world, size_t position);
-  void count(const World& world, Round& round, const Quorum& quorum, LogIndex most);
+  /// If `identity` is 0, the disks tell which entries are chosen.
+  void count(const World& world, Round& round, const Quorum& quorum, LogIndex most, uint64_t identity = 0);
+  /// Counts a single value. Proposers may share a ballot, so only acceptors that hold the same value form a quorum.
+  void count_value(const World& world, Round& round, const Quorum& quorum, uint64_t identity);
   /// Null: that ballot is not followed.
   Round* round_of(const AcceptedLog& accepted);
   /// Null: that ballot is followed no more.

@@ -16,6 +16,8 @@ uint64_t sight_of(const World::Host& host) {
   hasher.add(host.id, host.state_lost, host.applied, host.store->digest, host.storage());
   const Facts& facts = host.facts;
   if (host.server) hasher.add(facts.promised, facts.leads, facts.decided, facts.length, facts.left, facts.broken != nullptr);
+  if (host.server)
+    for (const UnstoredAcceptance& acceptance : host.server->unstored_acceptances()) hasher.add(acceptance);
   return hasher.value();
 }
 

@@ -22,6 +22,13 @@ bool has_dissenter(const World& world, const ChosenLog::Entry& entry, LogIndex i
   });
 }
 
+/// Returns the entry's value from any disk, or null. Its last acceptor may hold a higher ballot's instead.
+const Command* stored_value(const World& world, const ChosenLog::Entry& entry, LogIndex index) {
+  for (const World::Host& host : world.hosts())
+    if (world.disk_of(host).identity(index) == entry.identity) return world.disk_of(host).at(index);
+  return nullptr;
+}
+
 /// A value is chosen when the last acceptor of a quorum has stored it, usually before anybody learns that.
 void announce_choice(EventView& event, const RunState& after, const std::vector<std::string>& names) {
   const World& world = after.world;
@@ -33,10 +40,9 @@ void announce_choice(EventView& event, const RunState& after, const std::vector<
   if (!accepts_slots || host == nullptr) return;
   for (LogIndex index = host->facts.decided + 1; index <= after.chosen.length(); ++index) {
     const ChosenLog::Entry& entry = after.chosen.at(index);
-    const Command* value = world.disk_of(*host).at(index);
-    if (entry.event != world.event() || entry.by == 0 || value == nullptr ||
-        has_dissenter(world, entry, index))
-      continue;
+    if (entry.event != world.event() || entry.by == 0 || has_dissenter(world, entry, index)) continue;
+    const Command* value = stored_value(world, entry, index);
+    if (value == nullptr) continue;
     event.title += traits.decides_one_value ? concat(" The value ", value->label(), " is now chosen.")
                                             : concat(" Slot ", index, " is now chosen.");
     event.reasons +=
