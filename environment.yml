@@ -26,6 +26,7 @@ dependencies:
   - glfw
   - libpng
   # Tests
+  - asio
   - curl
   - doctest
   - rapidcheck
