@@ -15,6 +15,10 @@ void pace_clients(WorldConfig& config, const ProtocolInfo& protocol) {
   for (ClientConfig& client : config.clients) {
     TimeUs& pause_us = client.every_us != 0 ? client.every_us : client.think_us;
     pause_us = std::max(pause_us, min_pause_us);
+    // Each retry is another entry.
+    const TimeUs open_operations = client.every_us != 0 ? client.most_open : 1;
+    if (client.tries != 1)
+      client.timeout_us = std::max(client.timeout_us, 2 * open_operations * min_pause_us);
   }
 }
 
