@@ -39,9 +39,9 @@ void check_clean(const Protocol<Command>& protocol, const SwarmCase& drawn) {
                                         result.failure ? result.failure->text : ""));
 }
 
-TEST_CASE("raft textbook: the fuzzer's clients retry no faster than short messages can carry") {
+TEST_CASE("raft textbook: the fuzzer allows for retries and for a growing log where messages are short") {
   const Protocol<Command>& protocol = *find_protocol("raft");
-  for (const uint64_t seed : {4242, 17545}) check_clean(protocol, textbook_case(protocol, seed));
+  for (const uint64_t seed : {4242, 7180, 17545}) check_clean(protocol, textbook_case(protocol, seed));
 }
 
 TEST_CASE("raft textbook: randomized faults break nothing, with any set of optimizations") {

@@ -71,7 +71,9 @@ TimeUs SwarmPlay::stepwise_repair_us() const {
     least_decided = std::min(least_decided, host.storage().facts().decided);
   }
   const TimeUs round_trip_us = 2 * config.latency.max_us + longest_write_us(config);
-  return static_cast<TimeUs>(longest - std::min(longest, least_decided)) * round_trip_us * (steps_back && steps_forward ? 2 : 1);
+  const TimeUs one_way_us = static_cast<TimeUs>(longest - std::min(longest, least_decided)) * round_trip_us;
+  // Meanwhile the log grows at up to half of the rate at which it is sent (pace_clients()), which doubles the time.
+  return steps_forward ? 2 * one_way_us * (steps_back ? 2 : 1) : one_way_us;
 }
 
 void SwarmPlay::write_at_new_leaders() {
