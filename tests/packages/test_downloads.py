@@ -110,7 +110,8 @@ class FontTest(DownloadTest):
             include(FontFiles)
             paxoscope_write_notices(notices.txt)""")
         self.stand_in("npm", "exit 1")
-        return self.run_command("cmake", "-G", "Ninja", "-B", "build", succeeds=succeeds)
+        npm_option = f"-DPAXOSCOPE_NPM={self.directory}/bin/npm"  # CMake prefers a conda environment to the PATH.
+        return self.run_command("cmake", "-G", "Ninja", "-B", "build", npm_option, succeeds=succeeds)
 
     def test_the_icons_get_the_notice_of_the_package_that_has_version_4(self) -> None:
         current, legacy = "doc/fonts-font-awesome/copyright", "doc/fonts-font-awesome-legacy/copyright"
