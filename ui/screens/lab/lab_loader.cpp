@@ -32,7 +32,7 @@ uint32_t size_after_choosing(const std::string& protocol, const Run& run) {
 void LabLoader::show(std::unique_ptr<Run> run, bool keeps_previous) {
   keeps_previous ? lab_.runs.replace_undoably(std::move(run)) : lab_.runs.replace(std::move(run));
   lab_.workspace.reset();
-  lab_.subjects.open(std::nullopt);
+  lab_.subjects.attach(nullptr);  // This closes the subject without reading the old run, which may be gone.
   show_current();
   lab_.tested.reset();
   // A ready-made comparison opens at its first step.
@@ -46,7 +46,7 @@ void LabLoader::show(std::unique_ptr<Run> run, bool keeps_previous) {
 void LabLoader::show_source(std::unique_ptr<RunSource> source) {
   lab_.runs.replace(nullptr);
   lab_.workspace.reset();
-  lab_.subjects.open(std::nullopt);
+  lab_.subjects.attach(nullptr);
   const Recording* recording = source ? source->recording() : nullptr;
   start(std::move(source));
   lab_.tested.reset();
@@ -108,7 +108,7 @@ void LabLoader::show_reloaded(std::unique_ptr<Run> run, const std::string& notic
 void LabLoader::borrow(BorrowedRun lesson) {
   lab_.runs.borrow(std::move(lesson));
   lab_.workspace.reset();
-  lab_.subjects.open(std::nullopt);
+  lab_.subjects.attach(nullptr);
   show_current();
 }
 
