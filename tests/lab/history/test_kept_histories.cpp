@@ -187,7 +187,11 @@ TEST_CASE("history times: a text log is checked by its lines, and refused if it 
     // The read began after its line was written, however early its thread had taken the time.
     const std::string goes_on = line("06,000", "0 :invoke :read nil");
     CHECK(checked(write + read_nil("05,199", "05,300") + goes_on).exit == 1);
-    CHECK(is_refused(write + read_nil("01,000", "01,100") + goes_on));
+    CHECK(is_refused(write + read_nil("05,150", "05,300") + goes_on));
+    CHECK(is_refused(write + read_nil("05,198", "05,199") + goes_on));
+    CHECK(checked(line("05,100", "0 :invoke :write 1") + line("05,200", "0 :info :write 1") +
+                  read_nil("05,199", "05,300"))
+              .exit == 0);
     // An operation that spans the lines shows that one logger's clock was set back.
     CHECK(checked(line("05,000", "2 :invoke :write 2") + write + read_nil("01,000", "01,100") +
                   line("01,200", "2 :info :write 2") + read_nil("01,300", "01,400"))

@@ -18,7 +18,7 @@ namespace {
 
 constexpr double kDayNs = 86'400e9;
 /// Between a thread's taking the time and its writing the line.
-constexpr double kMaxLineDelayNs = 1e9;
+constexpr double kMaxLineDelayNs = 10e6;
 /// After a longer pause, a time without a date could as well be an earlier one in another log.
 constexpr double kMaxUndatedPauseNs = 3'600e9;
 
@@ -145,8 +145,10 @@ Result<void> TimeOrder::check_is_one_log(size_t processes) const {
 
     double step = stamp.time - before->time;
     if (!has_dates) step += kDayNs * std::floor((kMaxUndatedPauseNs - step) / kDayNs);
-    // A thread may write its line after that of another thread, which took the time later and goes on.
-    const bool may_be_late = stamp.process != before->process && last_positions[before->process] > i;
+    // A thread may write an invocation's line after another thread's, which has a later time.
+    const bool other_goes_on = before->role == EventRole::abandonment || last_positions[before->process] > i;
+    const bool ends_later = operation_ends[i] == 0 || stamps_[operation_ends[i]].time >= before->time;
+    const bool may_be_late = stamp.process != before->process && other_goes_on && ends_later;
     if (step >= (may_be_late ? -kMaxLineDelayNs : 0)) continue;
     return fail_at(
         stamp.line,
