@@ -186,9 +186,9 @@ TEST_CASE("history times: a text log is checked by its lines, and refused if it 
     CHECK(is_refused(line("05,300", "0 :invoke :read nil") + line("05,400", "0 :ok :read 1") + write));
     // The read began after its line was written, however early its thread had taken the time.
     const std::string goes_on = line("06,000", "0 :invoke :read nil");
-    CHECK(checked(write + read_nil("05,199", "05,300") + goes_on).exit == 1);
-    CHECK(is_refused(write + read_nil("05,150", "05,300") + goes_on));
-    CHECK(is_refused(write + read_nil("05,198", "05,199") + goes_on));
+    CHECK(checked(concat(write, read_nil("05,199", "05,300"), goes_on)).exit == 1);
+    CHECK(is_refused(concat(write, read_nil("05,150", "05,300"), goes_on)));
+    CHECK(is_refused(concat(write, read_nil("05,198", "05,199"), goes_on)));
     CHECK(checked(line("05,100", "0 :invoke :write 1") + line("05,200", "0 :info :write 1") +
                   read_nil("05,199", "05,300"))
               .exit == 0);
