@@ -106,6 +106,36 @@ TEST_CASE("a server that is added again returns although its first WAL write tak
   CHECK(play_server_case(*saved).failure.value_or(Failure{}).text.empty());
 }
 
+/// The followers' connections to each other are still silent when the drill cuts off the leader.
+constexpr const char* kSilentConnectionsBeforeDrill = R"(
+server_case = 3
+protocol = "omnipaxos"
+seed = "18009"
+leases = false
+warm_up = false
+duration_us = 2026778
+disk_bytes_per_second = 0
+link_bytes_per_second = 0
+servers = [
+  { election_ms = 100, timeout_ms = 1000, reads = "quorum", snapshot_bytes = 4000, retained_bytes = 1333, peer_queue_bytes = 1000000 },
+  { election_ms = 100, timeout_ms = 1000, reads = "quorum", snapshot_bytes = 4000, retained_bytes = 1333, peer_queue_bytes = 1000000 },
+  { election_ms = 100, timeout_ms = 1000, reads = "quorum", snapshot_bytes = 4000, retained_bytes = 1333, peer_queue_bytes = 1000000 },
+]
+tasks = [
+  { at_us = 940743, action = "unsafe-remove", server = 2, detail = 654061 },
+]
+faults = [
+  { at_us = 1894557, kind = "half-open-links", duration_us = 173000, trigger = "time", victim = "follower", pick = 0, seed = "3706982271" },
+]
+requests = []
+)";
+
+TEST_CASE("a drill does not take a leader for stable while its rivals' connections are silent") {
+  const Result<ServerCase> saved = read_server_case(kSilentConnectionsBeforeDrill, server_protocols());
+  REQUIRE(saved.has_value());
+  CHECK(play_server_case(*saved).failure.value_or(Failure{}).text.empty());
+}
+
 NodeStatus status_at(const Testbed& testbed, MachineId machine) {
   return testbed.cluster.status(machine).value_or(NodeStatus{});
 }

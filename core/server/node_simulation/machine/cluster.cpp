@@ -203,6 +203,10 @@ const StoreState* Cluster::store(MachineId machine) const {
   return &state_->machines[machine].process()->store();
 }
 
+bool Cluster::has_silent_connection() const {
+  return state_->network.has_silent_connection();
+}
+
 bool Cluster::is_metadata_durable(MachineId machine) const {
   return status(machine) && state_->machines[machine].host()->is_metadata_durable();
 }

@@ -155,6 +155,8 @@ class Cluster {
 
   // Inspection, which does not change the run.
 
+  /// Returns whether a server still uses a connection that a fault has silenced. heal() does not end those.
+  [[nodiscard]] bool has_silent_connection() const;
   /// Returns nothing unless the machine's server has started and not ended. It may be paused.
   [[nodiscard]] std::optional<NodeStatus> status(MachineId machine) const;
   /// Returns the server's copy of the store; null if status() returns nothing or the protocol has no log.

@@ -332,6 +332,12 @@ size_t Network::silence_peers(MachineId machine, Rng& random) {
   return chosen.size();
 }
 
+bool Network::has_silent_connection() const {
+  return std::any_of(sockets_.begin(), sockets_.end(), [](const Socket& socket) {
+    return socket.silenced && socket.phase == Phase::open && !socket.ended;
+  });
+}
+
 size_t Network::reset_clients(MachineId machine, Rng& random) {
   const std::vector<SocketId> chosen = choose_connections(machine, true, random);
   for (const SocketId dialer : chosen) {

@@ -85,6 +85,8 @@ class Network {
   size_t reset_peers(MachineId machine, Rng& random);
   size_t silence_peers(MachineId machine, Rng& random);
   size_t reset_clients(MachineId machine, Rng& random);
+  /// Returns whether a connection has gone silent for good, and the side that dialed has not noticed yet.
+  [[nodiscard]] bool has_silent_connection() const;
 
  private:
   /// One direction between two machines.

@@ -26,6 +26,9 @@ void AvailabilityDrills::perform() {
   random_ = Rng(hash_of(played_.seed, "drills"));
   // With a bandwidth, a large entry can delay heartbeats and so cause an election.
   if (has_relays() && played_.bandwidth == Bandwidth{}) {
+    // A silent connection acts as a cut for a while, so a leader could stay only for lack of a rival.
+    testbed_.insist("replacing the silent connections",
+                    [&] { return !testbed_.cluster.has_silent_connection(); });
     if (random_.chance_permille(300))
       partition_partially(voters);
     else if (played_.protocol->info().traits.reconfigures && random_.chance_permille(200))
