@@ -20,32 +20,42 @@ std::vector<std::string> server_rows(Lab& lab) {
   return rows;
 }
 
-TEST_CASE("story layout: no step of a random story clips or overlaps, with 3 to 9 servers") {
+void check_random_story(uint64_t seed) {
   // The last is 1280×720 at 200% zoom.
   constexpr ImVec2 kSizes[] = {{1440, 900}, {1280, 720}, {390, 844}, {640, 360}};
-  for (uint64_t seed = 1; seed <= effort(400, 36, 12); ++seed) {
-    Rng rng(seed);
-    const char* protocol =
-        story_test::kVariants[seed % 3 != 0 ? 0 : seed / 3 % std::size(story_test::kVariants)];
-    const ImVec2 size = kSizes[seed % std::size(kSizes)];
-    Lab lab(static_cast<int>(size.x), static_cast<int>(size.y));
-    const Scenario scenario = required(load_scenario(story_test::random_scenario(protocol, rng), "test"));
-    lab.app.load(required(Run::create(scenario, {protocol, seed, {}})));
-    lab.to(1'000'000);
-    lab.app.show_lab_view(Subject::logs);
-    std::string done;
-    INFO("seed ", seed, ", ", std::string(protocol), " with ", scenario.world.servers.size(), " at ", size.x,
-         ":", done);
-    for (int number = 1; number <= 3; ++number) {
-      for (const std::string& action : story_test::random_actions(*lab.app.run(), rng, number))
-        if (lab.app.run()->perform(required(parse_action(action)))) done += concat(" ", action, ";");
-      lab.refresh();
-      for (uint64_t presses = number == 3 ? 10 : rng.below(6); presses > 0; --presses) {
-        lab.check_layout();
-        press_key(lab, ImGuiKey_PageDown);
-      }
+  Rng rng(seed);
+  const char* protocol =
+      story_test::kVariants[seed % 3 != 0 ? 0 : seed / 3 % std::size(story_test::kVariants)];
+  const ImVec2 size = kSizes[seed % std::size(kSizes)];
+  Lab lab(static_cast<int>(size.x), static_cast<int>(size.y));
+  const Scenario scenario = required(load_scenario(story_test::random_scenario(protocol, rng), "test"));
+  lab.app.load(required(Run::create(scenario, {protocol, seed, {}})));
+  lab.to(1'000'000);
+  lab.app.show_lab_view(Subject::logs);
+  std::string done;
+  INFO("seed ", seed, ", ", std::string(protocol), " with ", scenario.world.servers.size(), " at ", size.x,
+       ":", done);
+  for (int number = 1; number <= 3; ++number) {
+    for (const std::string& action : story_test::random_actions(*lab.app.run(), rng, number))
+      if (lab.app.run()->perform(required(parse_action(action)))) done += concat(" ", action, ";");
+    lab.refresh();
+    for (uint64_t presses = number == 3 ? 10 : rng.below(6); presses > 0; --presses) {
+      lab.check_layout();
+      press_key(lab, ImGuiKey_PageDown);
     }
   }
+}
+
+TEST_CASE("story layout: no step of a random story clips or overlaps, with 3 to 9 servers") {
+  for (uint64_t seed = 1; seed <= effort(400, 36, 12); ++seed) check_random_story(seed);
+}
+
+TEST_CASE("story layout: in a partition, a leader's card covers no other server's ballot") {
+  check_random_story(14);
+}
+
+TEST_CASE("story layout: a link's tag stays inside a low cluster view") {
+  check_random_story(151);
 }
 
 TEST_CASE("story layout: a server keeps its row, and rows merge only if they would not fit") {

@@ -277,8 +277,8 @@ void draw_link_tags(const Context& context, const StageLayout& layout, const std
                     const std::vector<Capsule>& capsules, const ClusterStyle& style,
                     const std::vector<Rect>& obstacles) {
   const bool still = !context.frame.playing, most_cut = are_most_cut(pairs);
-  // Tags lie on all lines. One that would lie on another, under a label or under a dot at rest is left out:
-  // the pointer finds it.
+  // Tags lie on all lines. One that would stick out of the view, or lie on another, under a label or under a
+  // dot at rest is left out: the pointer finds it.
   std::vector<Rect> tags;
   const float size = std::max(12.0f, style.message_size);
   for (const LinkPair& pair : pairs) {
@@ -291,7 +291,7 @@ void draw_link_tags(const Context& context, const StageLayout& layout, const std
     const auto touches_server = [&](const NodePlace& node) {
       return distance(node.centre, box) < layout.radius;
     };
-    const bool taken = std::any_of(tags.begin(), tags.end(), covers) ||
+    const bool taken = !inside(box, layout.field) || std::any_of(tags.begin(), tags.end(), covers) ||
                        std::any_of(obstacles.begin(), obstacles.end(), covers) ||
                        std::any_of(layout.nodes.begin(), layout.nodes.end(), touches_server);
     const auto labels_it = [&](const Capsule& capsule) {

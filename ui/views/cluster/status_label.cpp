@@ -199,7 +199,10 @@ std::vector<NodePlace> place_inner_labels(const Observation& seen, const StageLa
   const ImVec2 half{px(42), px(kStatusLabelHeight) / 2 + px(kStatusPadding)};
   const float clearance = layout.radius * layout.ring;
   const auto is_free = [&](const Rect& rect) {
-    const auto hits_server = [&](const NodePlace& node) { return distance(node.centre, rect) < clearance; };
+    // In a shape, a server's own label may lie between the servers.
+    const auto hits_server = [&](const NodePlace& node) {
+      return distance(node.centre, rect) < clearance || overlap(node.facts, rect);
+    };
     const auto hits_label = [&](const NodePlace& label) { return overlap(label.facts, grown(rect, px(2))); };
     return std::none_of(layout.nodes.begin(), layout.nodes.end(), hits_server) &&
            std::none_of(labels.begin(), labels.end(), hits_label);
