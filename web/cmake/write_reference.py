@@ -39,7 +39,7 @@ INTERNAL = r"""
     omnipaxos::(WritePosition|install_snapshot|deep_copy)
     omnipaxos::OmniPaxos::(next_configuration|release)
     (.+::)\w+_elapsed_ticks
-    raft::Raft::(agreed|granted|refused|heard_count|round|confirmed_round|steps|trace_start|trace_overdue_proposal)
+    raft::Raft::(agreed|granted|refused|heard_count|round|confirmed_round|steps|trace_(?!lines)\w+)
     Finder EntryFinder OutlineWriter server_label
     World::(touched|actor|marked|played|waiting_in_tray|signing_clients|was_signed|\w+_situation)
 """.split()

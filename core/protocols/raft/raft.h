@@ -226,7 +226,10 @@ class Raft {
     return ready;
   }
   /// Withdraws the reads up to `ticket`, which take_reads() then never hands out.
-  void cancel_reads(uint64_t ticket) { server().own_reads.cancel(ticket); }
+  void cancel_reads(uint64_t ticket) {
+    server().own_reads.cancel(ticket);
+    server().observer.report(detail::ReadsCancelled{});
+  }
 
   // ---- Membership, at a leader (R7, R10, R11)
 
@@ -373,6 +376,8 @@ class Raft {
   }
   /// Reports that the host has given up on a proposal that this server forwarded.
   void trace_overdue_proposal() const { server().observer.report(detail::ProposalOverdue{}); }
+  /// Reports that the host has given up on the proposals in this server's log, because it has been removed.
+  void trace_abandoned_proposals() const { server().observer.report(detail::ProposalsAbandoned{}); }
 
  private:
   Raft(const Config& own_config, StorageType own_storage) : server_(own_config, std::move(own_storage)) {

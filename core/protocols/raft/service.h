@@ -213,6 +213,7 @@ class Service {
     if (give_up_at_ == 0) give_up_at_ = now_ + uint64_t{kPatience} * server_.min_election_ticks();
     if (now_ < give_up_at_) return;
     give_up_at_ = 0;
+    if (!placed_.empty()) server_.trace_abandoned_proposals();
     for (; !placed_.empty(); placed_.pop()) {
       News<T>& news = out.emplace_back(end_of(placed_.front(), Fate::unknown));
       news.attempt = {};

@@ -126,6 +126,7 @@ void write_lines(const LineWriter&, const JointCommitted&);
 void write_lines(const LineWriter&, const RemovalCommitted&);
 void write_notes(const NoteWriter&, const RemovalCommitted&);
 void write_notes(const NoteWriter&, const ReconfigurationAbandoned&);
+void write_lines(const LineWriter&, const ProposalsAbandoned&);
 
 // reads.cpp
 void write_lines(const LineWriter&, const ReadReceived&);
@@ -138,6 +139,7 @@ void write_lines(const LineWriter&, const LeadershipChecked&);
 void write_lines(const LineWriter&, const ReadAnswered&);
 void write_notes(const NoteWriter&, const ReadAnswered&);
 void write_lines(const LineWriter&, const ReadReleased&);
+void write_lines(const LineWriter&, const ReadsCancelled&);
 void write_lines(const LineWriter&, const LeasePromiseRecorded&);
 void write_lines(const LineWriter&, const RoundCounted&);
 void write_lines(const LineWriter&, const LeaseExtended&);

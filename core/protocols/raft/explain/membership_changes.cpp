@@ -86,4 +86,8 @@ void write_notes(const NoteWriter& notes, const ReconfigurationAbandoned&) {
       {});
 }
 
+void write_lines(const LineWriter& lines, const ProposalsAbandoned&) {
+  lines.run("change.give-up");
+}
+
 }  // namespace paxoscope::raft::detail

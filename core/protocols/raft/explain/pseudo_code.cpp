@@ -296,6 +296,8 @@ reply(readIndex)                             @ read.reply R12
 # At the server that the client asked
 on ReadIndex reply(readIndex):               @ read.reply-on R12
 answer once readIndex is applied             @ read.answer R12
+once a read has waited too long:             @ read.give-up R12
+  report that it has failed
 
 == Reconfiguration / Membership change
 on reconfigure(voters), at the leader:       @ change.on R7
@@ -321,6 +323,9 @@ once a C(new) without me is committed:       @ change.step-down R7.step_down "wo
 # At a follower, when a configuration arrives or commits
 become voter, learner or removed,            @ change.role R7
     as the newest configuration says
+# No leader sends to a removed server
+once I have been removed for a while:        @ change.give-up R7
+  report my commands' outcomes as unknown
 
 == Reconfiguration / Leadership transfer
 on transfer to f, at the leader:             @ transfer.on R11

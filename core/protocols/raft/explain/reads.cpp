@@ -56,6 +56,10 @@ void write_lines(const LineWriter& lines, const ReadReleased& read) {
   lines.run("read.answer", "{}", {read.index});
 }
 
+void write_lines(const LineWriter& lines, const ReadsCancelled&) {
+  lines.run("read.give-up");
+}
+
 void write_lines(const LineWriter& lines, const LeasePromiseRecorded& promise) {
   lines.run("beat-reply.promise", "{} ms", {promise.until});
 }

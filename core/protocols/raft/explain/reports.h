@@ -434,6 +434,7 @@ struct RemovalCommitted {
   bool steps_down;
 };
 struct ReconfigurationAbandoned {};
+struct ProposalsAbandoned {};
 
 // ---- Reads and leases
 
@@ -479,6 +480,7 @@ struct ReadAnswered {
 struct ReadReleased {
   LogIndex index;
 };
+struct ReadsCancelled {};
 struct LeasePromiseRecorded {
   uint64_t until;
 };

@@ -486,6 +486,14 @@ when request.append(index)
 = {s} appends {entries(old length + 1, index)}, which had been waiting.
 - {s} is the leader of term {epoch}, and can take commands again.
 
+when change.give-up
+= {s} gives up on the commands that wait in its log.
+- It is no longer a member, so no leader will tell it their outcome. They may or may not take effect.
+
+when read.give-up
+= {s} gives up on a read.
+- No leader has confirmed the read in time, and {s}'s own state may be stale.
+
 when request.overdue
 = {s} gives up on a command that it had forwarded.
 - The command has not appeared in its log in time. It may or may not take effect.
