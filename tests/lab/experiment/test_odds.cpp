@@ -9,6 +9,8 @@
 
 #include "analysis/experiment/odds_report.h"
 #include "analysis/experiment/odds_text.h"
+#include "analysis/facts/simulated_facts.h"
+#include "analysis/story/cluster_standing.h"
 #include "engine/answers/answers.h"
 #include "engine/run/run_inputs.h"
 #include "tests/lab/experiment/experiments.h"
@@ -60,7 +62,9 @@ bool survives_in_story(const Run& run, const std::string& command) {
       if (const Command* entry = host.storage().at(index); entry != nullptr && entry->label() == command)
         holders |= server_bit(host.id);
   const ServerId leader = story.account().availability().spans_until(INT64_MAX).back().leader;
-  return leader != 0 ? contains(holders, leader) : count_of(holders) > 2;
+  if (leader != 0) return contains(holders, leader);
+  const ServerSet members = ClusterStanding(SimulatedFacts(world)).members;
+  return count_of(members & ~holders) <= count_of(members) / 2;
 }
 
 TEST_CASE("reseed: it changes times only, keeps each link's order, and redraws Raft's running timeouts") {
@@ -104,6 +108,15 @@ TEST_CASE("odds: a lost write is asked about before a later one that survives") 
   const ScriptedExperiment experiment(story_of(*run));
   const Outcomes questions = questions_among(experiment.outcomes);
   CHECK(question_text(questions[first_question(questions)], experiment.phrases) == "Does z=3 survive?");
+}
+
+TEST_CASE("odds: without a leader, a write survives if no majority of the members lacks it") {
+  auto run = lab_start("raft");
+  act(*run, "reconfigure A,B,C,D");
+  go_to(*run, Stage::rest);
+  act(*run, "partition A,B|C,D,E");
+  act(*run, "propose A z=3");
+  CHECK(is_affirmed(Asked(*run, "Does z=3 survive?", 1).question("Does z=3 survive?")));
 }
 
 TEST_CASE("odds: the first election counts if chance decides it") {

@@ -187,8 +187,9 @@ Outcomes OutcomeWatch::outcomes(const RunState& state) const {
     for (const WaitingEntry& one : standing.waiting) {
       if (one.name.request != sources_[i].proposal || one.is_displaced) continue;
       outcome.answer = OutcomeAnswer::open;
+      // Half of the members are enough, because every majority then includes one of them.
       if (standing.leader != 0 ? contains(one.holders, standing.leader)
-                               : 2 * count_of(one.holders & standing.members) > count_of(standing.members))
+                               : 2 * count_of(one.holders & standing.members) >= count_of(standing.members))
         outcome.value = static_cast<int64_t>(one.index);
     }
   }
