@@ -159,6 +159,7 @@ inline void add_cluster_checks(KindChecks& checks) {
       {&kMissedChange,
        PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(w.facts(id).runs < final_configuration(w.world).id)))},
       {&kChangeWaits, PAXO_CHECK_THAT(w.now(c.server).aims.wants == c.servers)},
+      {&kNotVoters, PAXO_CHECK_THAT((c.servers & w.members(c.server)) == 0)},
       {&kCannotVoteYet, PAXO_CHECK_THAT(w.all(c.servers, PAXO_SERVER(w.is_joining(id))))},
       {&kAwaitRecovery,
        PAXO_CHECK_THAT(!w.world.traits().keeps_disks && w.all(c.servers, PAXO_SERVER(w.is_joining(id))))},

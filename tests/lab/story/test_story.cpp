@@ -120,6 +120,12 @@ TEST_CASE("story: a step explains what would otherwise seem to contradict it") {
       {"B follows without a new promise, so its promise is still 1·A."});
 }
 
+TEST_CASE("story: a stuck entry's holders that do not count are named") {
+  StoryReader reader = settled_cluster("raft");
+  check_tells(act_and_read(reader, {"partition A,B,C|D,E", "reconfigure B,C,D,E"}),
+              {"only A, B and C have it. A majority is 3. A is not a voter in the leader's configuration."});
+}
+
 TEST_CASE("story: rest names the servers that an abandoned change has left outside") {
   StoryReader reader = settled_cluster("raft");
   act_and_read(reader, {"isolate A", "spare F", "spare G", "reconfigure A,B,C,D,E,F,G"});

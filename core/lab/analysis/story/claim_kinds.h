@@ -193,6 +193,8 @@ inline constexpr ClaimKind kCanBeShutDown{"can be shut down"};
 inline constexpr ClaimKind kShouldBeStopped{"{it|they} can be shut down"};
 inline constexpr ClaimKind kMissedChange{"{set} {has|have} missed the latest reconfiguration"};
 inline constexpr ClaimKind kChangeWaits{"the membership change to {set} waits at {s}"};
+inline constexpr ClaimKind kNotVoters{
+    "{set} {is not a voter|are not voters} in the {leader}'s configuration"};
 inline constexpr ClaimKind kCannotVoteYet{"{set} cannot vote yet"};
 inline constexpr ClaimKind kAwaitRecovery{
     "{set} {has lost its|have lost their} state, and can recover it only from a majority of replicas that "

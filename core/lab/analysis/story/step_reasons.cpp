@@ -382,10 +382,12 @@ class ReasonWriter {
 
   void entry_stuck() {
     const Configuration known = facts_.newest_configuration(milestone_.server);
-    ServerSet missing = (known.members | known.outgoing) & ~milestone_.servers;
+    const ServerSet voters = known.members | known.outgoing;
+    ServerSet missing = voters & ~milestone_.servers;
     for (const ServerId id : servers_in(milestone_.servers))
       if (world_->host(id)->disk.state() == DiskState::full) missing |= server_bit(id);
     add_quorum(milestone_.server, QuorumUse::accepting, Join::sentence);
+    say_of(milestone_.servers & ~voters, claims::kNotVoters);
     said_.add(why_unreached(*world_, milestone_.server, missing));
     ServerSet ahead = 0;
     for (const ServerId id : servers_in(missing))
