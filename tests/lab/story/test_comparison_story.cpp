@@ -2,6 +2,7 @@
 #include <doctest/doctest.h>
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -432,7 +433,9 @@ size_t observed_answer(const Prediction& prediction, Run& run, uint64_t last_eve
 
 TEST_CASE("prediction: the key of each question is what the run then does") {
   std::map<std::pair<Prediction::Topic, bool>, int> asked;
-  for (uint64_t seed = 1; seed <= effort(2000, 200, 100); ++seed) {
+  std::set<uint64_t> seeds = {346, 1039, 1760};  // Their stories leave out a series of elections.
+  for (uint64_t seed = 1; seed <= effort(2000, 200, 100); ++seed) seeds.insert(seed);
+  for (const uint64_t seed : seeds) {
     const std::unique_ptr<Run> run = random_run(seed, false);
     Story story(run->simulation(), *run->simulation().protocol().info().subjects);
     story.advance();

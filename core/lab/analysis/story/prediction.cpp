@@ -4,6 +4,7 @@
 #include <span>
 
 #include "analysis/story/step_text.h"
+#include "analysis/story/story_editor.h"
 #include "base/text.h"
 
 namespace paxoscope {
@@ -40,6 +41,16 @@ const Milestone* first_new_leader(const Horizon& horizon) {
   return first_with(horizon.ahead, {Stage::leader_established, Stage::leaders_repeat});
 }
 
+/// Returns whether the story is leaving out a series of elections, so that its next one may not be the run's.
+bool skips_elections(const Horizon& horizon) {
+  bool skips = false;
+  for (const Milestone* milestone : horizon.past) {
+    if (milestone->stage == Stage::leaders_repeat) skips = true;
+    if (milestone->stage == Stage::leader_established || begins_episode(*milestone)) skips = false;
+  }
+  return skips;
+}
+
 class Predictor {
  public:
   Predictor(const Story& story, const Observation& seen)
@@ -47,6 +58,7 @@ class Predictor {
 
   [[nodiscard]] std::optional<Prediction> about_leader() const {
     constexpr uint32_t kMaxServerOptions = 5;
+    if (skips_elections(horizon_)) return std::nullopt;
     const Milestone* elected = first_new_leader(horizon_);
     const bool has_failed_election =
         first_with(horizon_.ahead, {Stage::campaign_failed, Stage::quorum_lost}) != nullptr;

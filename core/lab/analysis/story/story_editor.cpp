@@ -29,11 +29,6 @@ bool is_about_leadership(Stage stage) {
   return stage >= Stage::leader_missed && stage <= Stage::caught_up;
 }
 
-bool begins_episode(const Milestone& milestone) {
-  return milestone.stage == Stage::action &&
-         !(milestone.action() != nullptr && milestone.action()->kind == ActionKind::propose);
-}
-
 /// Returns whether two actions in a row are told as one.
 bool continues(const Milestone& later, const Milestone& earlier) {
   if (earlier.event + 1 != later.event || earlier.is_scripted() != later.is_scripted()) return false;
@@ -409,6 +404,11 @@ class StoryEditor {
 };
 
 }  // namespace
+
+bool begins_episode(const Milestone& milestone) {
+  return milestone.stage == Stage::action &&
+         !(milestone.action() != nullptr && milestone.action()->kind == ActionKind::propose);
+}
 
 std::vector<StoryStep> edit_story(const SubjectCatalogue& catalogue, Milestones milestones,
                                   const StoryEnd& end, bool shortens_script) {

@@ -34,4 +34,7 @@ struct StoryEnd {
 std::vector<StoryStep> edit_story(const SubjectCatalogue& catalogue, Milestones milestones,
                                   const StoryEnd& end, bool shortens_script = true);
 
+/// Returns whether `milestone` is the action with which an episode begins.
+bool begins_episode(const Milestone& milestone);
+
 }  // namespace paxoscope
