@@ -184,8 +184,9 @@ TEST_CASE("notation: every token of an accepted question is in its reading, or i
                           concat(token.text, " in\n", question.text));
           changed.tokens[at].text = "";
           others[line.number - 1] = changed.text();
+          // A question may say twice that a server is down, and the reading has one word for that.
           CHECK_MESSAGE((understood(question.kind, joined(others), /*is_stored=*/true) != reading ||
-                         reading.find(token.text) != std::string::npos),
+                         reading.find(token.is("crashed") ? "down" : token.text) != std::string::npos),
                         concat(token.text, " in\n", question.text));
           ++checked;
         }

@@ -372,7 +372,8 @@ TEST_CASE(
         expected.push_back(states_of(*run));
       }
     } else {
-      for (const ToldStory::Step& step : required(tell_story(*run, run->end_us())).steps) {
+      // The run stands at rest. Played any further, it could have a longer story.
+      for (const ToldStory::Step& step : required(tell_story(*run, run->now_us())).steps) {
         run->seek(step.event);
         expected.push_back(states_of(*run));
         titles.push_back(step.is_at_rest ? step.reason : step.headline);
