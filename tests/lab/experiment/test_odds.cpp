@@ -47,7 +47,7 @@ std::unique_ptr<Run> write_at_one_follower(const char* protocol = "omnipaxos", u
   return run;
 }
 
-/// Reads the answer from the account of a watched run, which shares no code with OutcomeWatch.
+/// Reads the answer from the account and the logs of a watched run, without OutcomeWatch.
 bool survives_in_story(const Run& run, const std::string& command) {
   const Story story = story_of(run);
   const Milestones& all = story.account().milestones();
@@ -63,8 +63,10 @@ bool survives_in_story(const Run& run, const std::string& command) {
         holders |= server_bit(host.id);
   const ServerId leader = story.account().availability().spans_until(INT64_MAX).back().leader;
   if (leader != 0) return contains(holders, leader);
-  const ServerSet members = ClusterStanding(SimulatedFacts(world)).members;
-  return count_of(members & ~holders) <= count_of(members) / 2;
+  const SimulatedFacts facts(world);
+  for (const ServerId id : servers_in(ClusterStanding(facts).members & ~holders))
+    if (facts.quorum_among(id, QuorumUse::electing, facts.servers() & ~holders) != 0) return false;
+  return true;
 }
 
 TEST_CASE("reseed: it changes times only, keeps each link's order, and redraws Raft's running timeouts") {
@@ -110,13 +112,30 @@ TEST_CASE("odds: a lost write is asked about before a later one that survives") 
   CHECK(question_text(questions[first_question(questions)], experiment.phrases) == "Does z=3 survive?");
 }
 
-TEST_CASE("odds: without a leader, a write survives if no majority of the members lacks it") {
-  auto run = lab_start("raft");
-  act(*run, "reconfigure A,B,C,D");
-  go_to(*run, Stage::rest);
-  act(*run, "partition A,B|C,D,E");
-  act(*run, "propose A z=3");
-  CHECK(is_affirmed(Asked(*run, "Does z=3 survive?", 1).question("Does z=3 survive?")));
+TEST_CASE("odds: without a leader, a write survives if the servers that lack it cannot elect one") {
+  struct Case {
+    const char* protocol;
+    const char* settings;
+    const char* actions;
+    bool survives;
+  };
+  constexpr Case kCases[] = {
+      {"raft", "", "'partition A,B|C,D'", true},
+      {"multipaxos", "read_quorum = 2\nwrite_quorum = 3", "'partition A,B|C,D'", false},
+      // C and D have not heard of the change, so they still need three votes.
+      {"raft", "", "'partition A,B|C,D', 'reconfigure B,C,D'", true},
+      // B and C are a majority of the old voters, and have not heard of the joint configuration.
+      {"raft", "[[server]]\nname = 'D'\nlearner = true", "'partition A,D|B|C', 'reconfigure B,C,D'", false}};
+  for (const Case& one : kCases) {
+    const std::string toml = concat("title = 't'\nprotocols = ['", one.protocol,
+                                    "']\nduration = '4s'\n[cluster]\nservers = 4\nfirst_leader = 'A'\n",
+                                    one.settings, "\n[[step]]\nat = '500ms'\ndo = [", one.actions,
+                                    "]\n[[step]]\nat = '600ms'\ndo = 'propose A z=3'\n");
+    CAPTURE(toml);
+    const auto run = test::start(test::load(toml));
+    run->run_to_end();
+    CHECK(is_affirmed(Asked(*run, "Does z=3 survive?", 1).question("Does z=3 survive?")) == one.survives);
+  }
 }
 
 TEST_CASE("odds: the first election counts if chance decides it") {

@@ -27,6 +27,15 @@ bool is_change_under_way(const World& world, ServerSet members) {
   });
 }
 
+/// Returns whether the leader has `entry`, or without one, whether the servers that lack it cannot elect any.
+bool is_kept(const WaitingEntry& entry, const ClusterFacts& facts, const ClusterStanding& standing) {
+  if (standing.leader != 0) return contains(entry.holders, standing.leader);
+  const ServerSet lacking = facts.servers() & ~entry.holders & ~standing.removed;
+  for (const ServerId id : servers_in(lacking & standing.members))
+    if (facts.quorum_among(id, QuorumUse::electing, lacking) != 0) return false;
+  return true;
+}
+
 }  // namespace
 
 OutcomeWatch::OutcomeWatch(const RunState& state, const Scenario& script) : action_(Action()) {
@@ -176,7 +185,8 @@ Outcomes OutcomeWatch::outcomes(const RunState& state) const {
   const World& world = state.world;
   Outcomes all;
   if (state.checker.violated()) all.push_back({.topic = OutcomeTopic::safety, .answer = OutcomeAnswer::no});
-  const ClusterStanding standing{SimulatedFacts(world)};
+  const SimulatedFacts facts(world);
+  const ClusterStanding standing(facts);
   for (size_t i = 0; i < outcomes_.size(); ++i) {
     StoryOutcome& outcome = all.emplace_back(outcomes_[i]);
     if (outcome.answer != OutcomeAnswer::open) continue;
@@ -187,10 +197,7 @@ Outcomes OutcomeWatch::outcomes(const RunState& state) const {
     for (const WaitingEntry& one : standing.waiting) {
       if (one.name.request != sources_[i].proposal || one.is_displaced) continue;
       outcome.answer = OutcomeAnswer::open;
-      // Half of the members are enough, because every majority then includes one of them.
-      if (standing.leader != 0 ? contains(one.holders, standing.leader)
-                               : 2 * count_of(one.holders & standing.members) >= count_of(standing.members))
-        outcome.value = static_cast<int64_t>(one.index);
+      if (is_kept(one, facts, standing)) outcome.value = static_cast<int64_t>(one.index);
     }
   }
   const SubjectCatalogue* subjects = world.protocol().info().subjects;

@@ -22,7 +22,7 @@ struct StoryOutcome {
 
   Answer answer = Answer::open;
   /// The leader, all outages in microseconds rounded to milliseconds, or an entry's index. An undecided entry
-  /// has one if it is kept: it is in the leader's log, or without a leader in every majority's logs.
+  /// has one if it is kept: the leader has it, or without a leader, no election quorum lacks it.
   int64_t value = 0;
 
   bool operator==(const StoryOutcome&) const = default;
