@@ -250,6 +250,13 @@ logs = ["A: 1", "B: 1", "C: 1", "D: 1", "E: 1"]
   CHECK(repair.reasons == "C has no entry at index 2. So far x=1, from term 2, is on A and B only.");
 }
 
+TEST_CASE("sentences: a read that times out is not blamed on what is committed") {
+  const auto run = test::start(test::load_file("lines/raft-lost-read"));
+  const std::string reasons = step_to(*run, "read.give-up").reasons;
+  CHECK_MESSAGE(reasons.find("so the read fails") != std::string::npos, reasons);
+  CHECK_MESSAGE(reasons.find("rules out") == std::string::npos, reasons);
+}
+
 TEST_CASE("sentences: OmniPaxos cancels a minority's proposal") {
   const auto run = start_five("omnipaxos", "first_leader = \"A\"\n");
   act(*run, {"retry off"}, 500'000);

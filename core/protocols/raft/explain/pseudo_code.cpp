@@ -296,7 +296,7 @@ reply(readIndex)                             @ read.reply R12
 # At the server that the client asked
 on ReadIndex reply(readIndex):               @ read.reply-on R12
 answer once readIndex is applied             @ read.answer R12
-once a read has waited too long:             @ read.give-up R12
+once I stop waiting for a read's answer:     @ read.give-up R12
   report that it has failed
 
 == Reconfiguration / Membership change
@@ -323,8 +323,8 @@ once a C(new) without me is committed:       @ change.step-down R7.step_down "wo
 # At a follower, when a configuration arrives or commits
 become voter, learner or removed,            @ change.role R7
     as the newest configuration says
-# No leader sends to a removed server
-once I have been removed for a while:        @ change.give-up R7
+# A removed server may hear from no leader
+once I have been no member for a while:      @ change.give-up R7
   report my commands' outcomes as unknown
 
 == Reconfiguration / Leadership transfer

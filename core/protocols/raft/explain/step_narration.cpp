@@ -488,11 +488,10 @@ when request.append(index)
 
 when change.give-up
 = {s} gives up on the commands that wait in its log.
-- It is no longer a member, so no leader will tell it their outcome. They may or may not take effect.
+- Its newest configuration leaves it out, so it may never learn their outcome.
 
 when read.give-up
 = {s} gives up on a read.
-- No leader has confirmed the read in time, and {s}'s own state may be stale.
 
 when request.overdue
 = {s} gives up on a command that it had forwarded.
@@ -562,7 +561,10 @@ also {new epoch} !{quoted(epoch)}
 
 also {cancelled}
 > It cancels {cancelled}.
-~ What is now committed rules out {cancelled} for good, so a retry is safe.
+~ [!read.give-up] What is now committed rules out {cancelled} for good, so a retry is safe.
+
+also read.give-up
+- It cannot tell whether its own state is up to date, so the read fails. A retry is safe.
 
 also tally.lost|tally.pending+ tally.on(_, _granted) !{_granted}
 - [{voted for(from) = from}] {from} has voted for itself in this term.
