@@ -372,7 +372,7 @@ TEST_CASE(
         expected.push_back(states_of(*run));
       }
     } else {
-      // The run stands at rest. Played any further, it could have a longer story.
+      // The run is at rest. Played any further, it could have a longer story.
       for (const ToldStory::Step& step : required(tell_story(*run, run->now_us())).steps) {
         run->seek(step.event);
         expected.push_back(states_of(*run));
