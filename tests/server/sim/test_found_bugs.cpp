@@ -1,8 +1,10 @@
 // Bugs that the simulated cluster has found in the server.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <memory>
 #include <string>
+#include <string_view>
 
 #include "node_simulation/workload/case_file.h"
 #include "node_simulation/workload/case_player.h"
@@ -134,6 +136,15 @@ TEST_CASE("a drill does not take a leader for stable while its rivals' connectio
   const Result<ServerCase> saved = read_server_case(kSilentConnectionsBeforeDrill, server_protocols());
   REQUIRE(saved.has_value());
   CHECK(play_server_case(*saved).failure.value_or(Failure{}).text.empty());
+}
+
+TEST_CASE("a removal's outcome may be unknown at a server that catches up by a snapshot") {
+  const CaseResult result = play_server_case(draw_server_case(*server_protocols().front(), 6854));
+  CHECK(result.failure.value_or(Failure{}).text.empty());
+  // The seed still reaches that case.
+  for (const std::string_view name : {"host: snapshot_installed", "outcome: changes-overlapped"})
+    CHECK(std::ranges::any_of(
+        result.counters, [&](const Counter& counter) { return counter.name == name && counter.count > 0; }));
 }
 
 NodeStatus status_at(const Testbed& testbed, MachineId machine) {

@@ -215,6 +215,10 @@ ServerSet Cluster::wanted(MachineId machine) const {
   return state_->machines[machine].host()->identity().wanted;
 }
 
+PathCounters Cluster::paths(MachineId machine) const {
+  return state_->machines[machine].paths();
+}
+
 uint64_t Cluster::hash() const {
   return state_->simulation.hash();
 }

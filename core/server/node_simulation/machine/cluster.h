@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "node/host/common/host_paths.h"
 #include "node/node.h"
 #include "node_simulation/machine/application.h"
 #include "node_simulation/machine/bandwidth.h"
@@ -166,6 +167,8 @@ class Cluster {
   /// Returns the servers that are to be members, according to the log that the machine's server has applied.
   /// Requires that status() returns a value.
   [[nodiscard]] ServerSet wanted(MachineId machine) const;
+  /// Returns the rare paths that the machine's servers have taken.
+  [[nodiscard]] PathCounters paths(MachineId machine) const;
   /// Covers the time and content of everything that was sent or written so far.
   [[nodiscard]] uint64_t hash() const;
   /// Returns the same names in the same order for every run: faults, triggers, then paths of the servers.

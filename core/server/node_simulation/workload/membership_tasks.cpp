@@ -266,10 +266,16 @@ void MembershipTasks::remove_without_majority(ServerEntry& victim) {
 
 ServerSet MembershipTasks::request_removal_beside_join(ServerId victim, bool is_healthy) {
   const MachineId machine = any_member();
+  const PathCounters before = testbed_.cluster.paths(machine);
   const ServerReply reply = testbed_.call(machine, {{"MEMBERS", "REMOVE", concat(victim)}},
                                           is_healthy ? Testbed::kProgressLimit : kCommandPatience);
   const std::optional<NodeStatus> status = testbed_.cluster.status(machine);
-  if (is_healthy && reply.is_uncertain() && status && !contains(ids_of(status->members), victim))
+  const auto has_taken = [&](HostPath path) { return testbed_.cluster.paths(machine)[path] > before[path]; };
+  // A server that installs a snapshot may skip the removal's entry, and then cannot report the outcome.
+  const bool has_skipped_entry = reply.is_error("UNKNOWN") && has_taken(HostPath::snapshot_installed) &&
+                                 !has_taken(HostPath::membership_timed_out);
+  if (is_healthy && reply.is_uncertain() && !has_skipped_entry && status &&
+      !contains(ids_of(status->members), victim))
     testbed_.fail(Check::progress,
                   concat("the removal of server ", victim,
                          " took effect on a healthy network, but its client got ", describe(reply)),
