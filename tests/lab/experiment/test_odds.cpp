@@ -124,6 +124,9 @@ TEST_CASE("odds: without a leader, a write survives if the servers that lack it 
       {"multipaxos", "read_quorum = 2\nwrite_quorum = 3", "'partition A,B|C,D'", false},
       // C and D have not heard of the change, so they still need three votes.
       {"raft", "", "'partition A,B|C,D', 'reconfigure B,C,D'", true},
+      // C has missed D's joining, so B does not vote for it.
+      {"raft", "members = ['A', 'B', 'C']\n[[step]]\nat = '250ms'\ndo = ['isolate C', 'reconfigure A,B,C,D']",
+       "'isolate B'", true},
       // B and C are a majority of the old voters, and have not heard of the joint configuration.
       {"raft", "[[server]]\nname = 'D'\nlearner = true", "'partition A,D|B|C', 'reconfigure B,C,D'", false}};
   for (const Case& one : kCases) {

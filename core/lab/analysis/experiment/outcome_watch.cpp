@@ -27,12 +27,19 @@ bool is_change_under_way(const World& world, ServerSet members) {
   });
 }
 
-/// Returns whether the leader has `entry`, or without one, whether the servers that lack it cannot elect any.
+/// Returns whether the leader has `entry`. Without a leader, returns whether the servers that lack it cannot
+/// form an election quorum.
 bool is_kept(const WaitingEntry& entry, const ClusterFacts& facts, const ClusterStanding& standing) {
   if (standing.leader != 0) return contains(entry.holders, standing.leader);
-  const ServerSet lacking = facts.servers() & ~entry.holders & ~standing.removed;
-  for (const ServerId id : servers_in(lacking & standing.members))
-    if (facts.quorum_among(id, QuorumUse::electing, lacking) != 0) return false;
+  const ServerSet lacking = facts.servers() & ~entry.holders;
+  for (const ServerId candidate : servers_in(lacking & standing.members)) {
+    // A server that knows a newer configuration does not support the candidate.
+    ServerSet supporters = 0;
+    for (const ServerId id : servers_in(lacking))
+      if (facts.newest_configuration(id).id <= facts.newest_configuration(candidate).id)
+        supporters |= server_bit(id);
+    if (facts.quorum_among(candidate, QuorumUse::electing, supporters) != 0) return false;
+  }
   return true;
 }
 

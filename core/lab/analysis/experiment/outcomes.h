@@ -22,7 +22,7 @@ struct StoryOutcome {
 
   Answer answer = Answer::open;
   /// The leader, all outages in microseconds rounded to milliseconds, or an entry's index. An undecided entry
-  /// has one if it is kept: the leader has it, or without a leader, no election quorum lacks it.
+  /// has one if it is kept: the leader has it, or without a leader, a server of every election quorum does.
   int64_t value = 0;
 
   bool operator==(const StoryOutcome&) const = default;
