@@ -296,8 +296,8 @@ reply(readIndex)                             @ read.reply R12
 # At the server that the client asked
 on ReadIndex reply(readIndex):               @ read.reply-on R12
 answer once readIndex is applied             @ read.answer R12
-once I stop waiting for a read's answer:     @ read.give-up R12
-  report that it has failed
+on a read's timeout, or my removal:          @ read.give-up R12
+  report that the read has failed
 
 == Reconfiguration / Membership change
 on reconfigure(voters), at the leader:       @ change.on R7
@@ -324,7 +324,7 @@ once a C(new) without me is committed:       @ change.step-down R7.step_down "wo
 become voter, learner or removed,            @ change.role R7
     as the newest configuration says
 # A removed server may hear from no leader
-once I have been no member for a while:      @ change.give-up R7
+once I have been a non-member too long:      @ change.give-up R7
   report my commands' outcomes as unknown
 
 == Reconfiguration / Leadership transfer

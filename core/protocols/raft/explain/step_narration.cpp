@@ -488,7 +488,7 @@ when request.append(index)
 
 when change.give-up
 = {s} gives up on the commands that wait in its log.
-- Its newest configuration leaves it out, so it may never learn their outcome.
+- Its newest configuration leaves it out, so it may never learn whether they take effect.
 
 when read.give-up
 = {s} gives up on a read.
@@ -564,7 +564,7 @@ also {cancelled}
 ~ [!read.give-up] What is now committed rules out {cancelled} for good, so a retry is safe.
 
 also read.give-up
-- It cannot tell whether its own state is up to date, so the read fails. A retry is safe.
+- It has not confirmed that its state is up to date, so the read fails. A retry is safe.
 
 also tally.lost|tally.pending+ tally.on(_, _granted) !{_granted}
 - [{voted for(from) = from}] {from} has voted for itself in this term.
