@@ -64,8 +64,12 @@ bool survives_in_story(const Run& run, const std::string& command) {
   const ServerId leader = story.account().availability().spans_until(INT64_MAX).back().leader;
   if (leader != 0) return contains(holders, leader);
   const SimulatedFacts facts(world);
-  for (const ServerId id : servers_in(ClusterStanding(facts).members & ~holders))
-    if (facts.quorum_among(id, QuorumUse::electing, facts.servers() & ~holders) != 0) return false;
+  for (const ServerId candidate : servers_in(ClusterStanding(facts).members & ~holders)) {
+    ServerSet voters = 0;
+    for (const ServerId id : servers_in(facts.servers() & ~holders))
+      if (facts.server(id).disk.length <= facts.server(candidate).disk.length) voters |= server_bit(id);
+    if (facts.quorum_among(candidate, QuorumUse::electing, voters) != 0) return false;
+  }
   return true;
 }
 
