@@ -56,9 +56,11 @@ bool survives_in_story(const Run& run, const std::string& command) {
   };
   if (std::any_of(all.begin(), all.end(), decides)) return true;
   const World& world = *story.account().finder().replay().facts().world();
+  LogIndex decided = 0;  // Up to here, other entries have the command's place.
+  for (const World::Host& host : world.hosts()) decided = std::max(decided, host.storage().facts().decided);
   ServerSet holders = 0;
   for (const World::Host& host : world.hosts())
-    for (LogIndex index = 1; index <= host.storage().facts().length; ++index)
+    for (LogIndex index = decided + 1; index <= host.storage().facts().length; ++index)
       if (const Command* entry = host.storage().at(index); entry != nullptr && entry->label() == command)
         holders |= server_bit(host.id);
   const ServerId leader = story.account().availability().spans_until(INT64_MAX).back().leader;
