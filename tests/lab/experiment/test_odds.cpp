@@ -56,7 +56,7 @@ bool survives_in_story(const Run& run, const std::string& command) {
   };
   if (std::any_of(all.begin(), all.end(), decides)) return true;
   const World& world = *story.account().finder().replay().facts().world();
-  LogIndex decided = 0;  // Up to here, other entries have the command's place.
+  LogIndex decided = 0;  // Up to this index, other commands are decided.
   for (const World::Host& host : world.hosts()) decided = std::max(decided, host.storage().facts().decided);
   ServerSet holders = 0;
   for (const World::Host& host : world.hosts())
@@ -130,7 +130,7 @@ TEST_CASE("odds: without a leader, a write survives if the servers that lack it 
       {"multipaxos", "read_quorum = 2\nwrite_quorum = 3", "'partition A,B|C,D'", false},
       // C and D have not heard of the change, so they still need three votes.
       {"raft", "", "'partition A,B|C,D', 'reconfigure B,C,D'", true},
-      // C has missed D's joining, so B does not vote for it.
+      // C has missed the configuration that adds D, so B does not vote for it.
       {"raft", "members = ['A', 'B', 'C']\n[[step]]\nat = '250ms'\ndo = ['isolate C', 'reconfigure A,B,C,D']",
        "'isolate B'", true},
       // B and C are a majority of the old voters, and have not heard of the joint configuration.

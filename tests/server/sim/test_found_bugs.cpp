@@ -141,7 +141,7 @@ TEST_CASE("a drill does not take a leader for stable while its rivals' connectio
 TEST_CASE("a removal's outcome may be unknown at a server that catches up by a snapshot") {
   const CaseResult result = play_server_case(draw_server_case(*server_protocols().front(), 6854));
   CHECK(result.failure.value_or(Failure{}).text.empty());
-  // The seed still reaches that case.
+  // The case needs both of these, so a seed without them no longer tests it.
   for (const std::string_view name : {"host: snapshot_installed", "outcome: changes-overlapped"})
     CHECK(std::ranges::any_of(
         result.counters, [&](const Counter& counter) { return counter.name == name && counter.count > 0; }));
