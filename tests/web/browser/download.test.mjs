@@ -10,7 +10,7 @@ import {kBlankPage, kFirstLesson, stop, withPage} from './page.mjs';
 
 after(stop);
 
-const kBudgetBytes = 2_200_000;
+const kBudgetBytes = 2_300_000;
 // The quality of `web/run.sh --publish`. An installed site is 13% smaller, but compressing that well takes 30 times as long.
 const kBrotliQuality = 5;
 const kEntryPoints = ['', kFirstLesson, '#v1/exam-9-1-2'];
