@@ -12,8 +12,10 @@
 #include "base/text.h"
 #include "engine/recording/recording.h"
 #include "engine/run/journal_text.h"
+#include "tests/required.h"
 #include "work/run_memo.h"
 #include "work/saved_assignment.h"
+#include "work/saved_lecture.h"
 #include "work/saved_run.h"
 
 namespace paxoscope::compat {
@@ -145,6 +147,19 @@ inline std::string playback_of(Run& run) {
     run.run_to_end();
   }
   return text + contents_of_sides(run);
+}
+
+/// The edited experiments that 0.7.0 added, in the order of edited-work.paxoscope and edited-links.txt.
+inline constexpr const char* kEditedSamples[] = {"edited-experiment", "edited-demonstration"};
+
+/// Lists a lecture's parts, and plays those that have a scenario of their own.
+inline std::string contents_of(const Lecture& lecture) {
+  std::string text = row("lecture", lecture.title, lecture.shows_futures);
+  for (const LecturePart& part : lecture.parts) {
+    text += row("part", part.kind, part.title, part.remark, part.inputs.name, part.is_derived, part.has_vote);
+    if (!part.source.empty()) text += playback_of(*required(start_run(part.source, part.inputs)));
+  }
+  return text;
 }
 
 /// Lists what version 3 of the trace format says about a server.

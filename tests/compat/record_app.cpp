@@ -1,6 +1,6 @@
-// Writes the fixtures of My work, a run memo, lessons made from stories, a saved comparison, experiment links
-// and links that name a view, and lists what they and the traces contain.
-// record_release.py builds and runs it: record_app OUTPUT_DIRECTORY
+// Writes the fixtures of My work, a run memo, lessons made from stories, a saved comparison, edited
+// experiments, a lecture, experiment links and links that name a view, and lists what they and the traces
+// contain. record_release.py builds and runs it: record_app OUTPUT_DIRECTORY
 #define DOCTEST_CONFIG_IMPLEMENT
 #include <doctest/doctest.h>
 
@@ -8,6 +8,7 @@
 #include <fstream>
 #include <string>
 
+#include "analysis/experiment/action_track.h"
 #include "analysis/story/demonstrations.h"
 #include "analysis/story/prediction.h"
 #include "analysis/story/story_slides.h"
@@ -21,6 +22,7 @@
 #include "lesson/story_lesson.h"
 #include "tests/files.h"
 #include "tests/required.h"
+#include "ui/screens/lecture/lecture_parts.h"
 #include "work/work_directory.h"
 #include "work/work_file.h"
 
@@ -237,6 +239,94 @@ TEST_CASE("lessons made from stories and a saved comparison, each as a work item
   write_file("story-work.paxoscope", required(export_work(library.list())));
   write_file("story-work-contents.txt", item_contents);
   write_file("story-links.txt", links);
+}
+
+/// Returns the lab's run after the user has edited `actions`, which are those of `run`.
+std::unique_ptr<Run> edited_run(const Run& run, const PlacedActions& actions) {
+  return required(run_like(run, required(with_script(run.scenario(), actions)), false));
+}
+
+/// Returns an experiment with each kind of place, one action that is switched off and one that was moved.
+/// The user has acted once more after the edit.
+std::unique_ptr<Run> sample_edited_experiment() {
+  const auto run = required(start_run(kNamedCluster, {}));
+  run->run_until(300'000);
+  act(*run, {"propose B x=1", "cut A-C", "crash B"});
+  run->run_until(1'500'000);
+  act(*run, {"restart B", "propose A y=2", "pause D"});
+  run->run_until(run->now_us() + 150'000);
+  REQUIRE(run->perform(required(parse_action("resume D"))));
+  PlacedActions actions = place_actions(run->simulation());
+  actions.at(1).step.is_off = true;
+  ActionTrack track = required(ActionTrack::create(*run, actions, 3));
+  copy_place(track.place_at(track.stops()[track.stops().size() / 2]), actions.at(3).step);
+  auto edited = edited_run(*run, actions);
+  edited->run_until(2'500'000);
+  act(*edited, {"propose C z=3"});
+  return edited;
+}
+
+/// Returns a demonstration, whose script sets the stage, with an action of the user's and a longer timeout.
+std::unique_ptr<Run> sample_edited_demonstration() {
+  const auto run = start_demonstration(demonstrations().front(), {});
+  run->run_until(run->now_us() + 1'000'000);
+  act(*run, {"propose C w=4"});
+  PlacedActions actions = place_actions(run->simulation());
+  Scenario scenario = run->scenario();
+  set_election_timeout(scenario.world, 2 * scenario.world.election_timeout_us);
+  adapt_actions(actions, run->scenario().world, scenario.world);
+  return required(run_like(*run, required(with_script(scenario, actions)), false));
+}
+
+TEST_CASE("edited experiments, each as a work item, a file and a link") {
+  WorkLibrary library;
+  std::string item_contents, links;
+  uint64_t changed_ms = 1'799'452'800'000;
+  for (const auto sample : {sample_edited_experiment, sample_edited_demonstration}) {
+    const std::string name = compat::kEditedSamples[library.list().size()];
+    const auto run = sample();
+    WorkItem item = required(save_run(*run, nullptr));
+    item.summary.changed_ms = --changed_ms;  // The library lists the newest item first.
+    item_contents += contents_of(item.summary) + contents_of(*run, nullptr);
+    library.put(std::move(item));
+    links += encode_link(link_to(*run, run->scenario().edited_source)) + "\n";
+    std::string file = required(experiment_file(*run));
+    if (file.empty()) file = run->scenario().edited_source;
+    write_file(name + ".toml", file);
+    write_file(name + "-file-contents.txt", compat::playback_of(*required(start_run(file, {}))));
+    write_file(name + "-contents.txt", compat::playback_of(*run));
+  }
+  write_file("edited-work.paxoscope", required(export_work(library.list())));
+  write_file("edited-work-contents.txt", item_contents);
+  write_file("edited-links.txt", links);
+}
+
+TEST_CASE("a lecture with each kind of part, as a work item, a file and a link") {
+  Lecture lecture{.title = "Föreläsning 3", .shows_futures = false};
+  lecture.parts.push_back({.title = "Today", .remark = "A \"quoted\" text"});
+  lecture.parts.push_back(ui::builtin_part(*find_builtin("raft-one-entry")));
+  lecture.parts.push_back(required(ui::run_part(*sample_edited_experiment())));
+  lecture.parts.back().has_vote = true;
+  lecture.parts.back().remark = "Watch S2.";
+  lecture.parts.push_back(required(ui::run_part(*sample_comparison())));
+  const auto lesson =
+      edit_story(*required(start_run(builtin_text("compare-quorum-loss"), {})), {.is_brief = true});
+  const Draft draft = story_draft(*lesson);
+  lecture.parts.push_back(required(ui::item_part(required(save_run(*lesson, &draft)))));
+  REQUIRE(lecture.parts.back().is_derived);
+
+  WorkItem item = required(save_lecture(lecture));
+  item.summary.changed_ms = 1'799'452'800'000;
+  write_file("lecture-work-contents.txt", contents_of(item.summary) + contents_of(lecture));
+  WorkLibrary library;
+  library.put(std::move(item));
+  write_file("lecture-work.paxoscope", required(export_work(library.list())));
+  Link link;
+  link.source = required(write_lecture(lecture));
+  link.step = 3;  // The part.
+  link.at = 2;    // Its step.
+  write_file("lecture.txt", *link.source);
+  write_file("lecture-link.txt", encode_link(link) + "\n");
 }
 
 TEST_CASE("experiment links") {

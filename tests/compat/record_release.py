@@ -272,7 +272,7 @@ def run_against_release(source, program, argument):
         # The desktop app's library has its own copy of some of the server's functions.
         archives = [path for path in build.rglob("lib*.a") if path.name != "libpaxoscope_window.a"]
         libraries = ["-Wl,--start-group", *archives, "-Wl,--end-group", "-lssl", "-lcrypto", "-lz"]
-        command = ["g++", "-std=c++20", *includes, HERE / program, *libraries]
+        command = ["g++", "-std=c++20", f"-I{build}/generated", *includes, HERE / program, *libraries]
         subprocess.run([*command, "-o", f"{scratch}/record"], check=True)
         return subprocess.run([f"{scratch}/record", argument], check=True, capture_output=True, text=True).stdout
 

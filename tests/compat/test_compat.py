@@ -219,10 +219,7 @@ class Release050Test(ChecksSince040, unittest.TestCase):
     corrected_experiments = ({}, UNRANKED_ROWS)
 
 
-class Release060Test(ChecksSince040, unittest.TestCase):
-    directory = HERE / "6a78ff73"
-    corrected_experiments = ({}, UNRANKED_ROWS)
-
+class ChecksSince060(ChecksSince040):
     def assert_holds(self, cluster, values):
         for server in SERVER_IDS:
             self.assertEqual({key: cluster.call("GET", key, server=server) for key in values}, values)
@@ -244,3 +241,13 @@ class Release060Test(ChecksSince040, unittest.TestCase):
             self.assert_holds(cluster, VALUES_BEFORE_SNAPSHOT | VALUES_AFTER_SNAPSHOT | {b"new": b"write"})
             released = self.fixture("register-quorums-reply")
             self.assertEqual(released_part(json.loads(cluster.http("GET", "/register")[1]), released), released)
+
+
+class Release060Test(ChecksSince060, unittest.TestCase):
+    directory = HERE / "6a78ff73"
+    corrected_experiments = ({}, UNRANKED_ROWS)
+
+
+class Release070Test(ChecksSince060, unittest.TestCase):
+    directory = HERE / "b8a68595"
+    corrected_experiments = ({}, {})

@@ -22,8 +22,8 @@ namespace fs = std::filesystem;
 using CharFile = native::StorageFile<char>;
 using test_library::KeyValue;
 
-constexpr const char* kReleases[] = {"9676fd3",  "94a3fe2",  "6f9e6d80", "a6b796cd",
-                                     "4b5bd5d4", "a58d9801", "399863af", "6a78ff73"};
+constexpr const char* kReleases[] = {"9676fd3",  "94a3fe2",  "6f9e6d80", "a6b796cd", "4b5bd5d4",
+                                     "a58d9801", "399863af", "6a78ff73", "b8a68595"};
 
 std::string fixture(const std::string& release) {
   return read_file(source_path("tests/compat/" + release + "/storage-reconfigured.bin"));
@@ -145,6 +145,7 @@ TEST_SUITE("library") {
     SUBCASE("0.4.0") release = "a58d9801";
     SUBCASE("0.5.0") release = "399863af";
     SUBCASE("0.6.0") release = "6a78ff73";
+    SUBCASE("0.7.0") release = "b8a68595";
     const StoredFile stored(source_text("tests/compat/" + release + "/storage-compacted.bin"));
     CHECK_FALSE(File::open(stored.path, "green"));
     const auto file = File::open(stored.path, "blue");
@@ -153,9 +154,12 @@ TEST_SUITE("library") {
     check_compacted(file->storage());
   }
 
-  TEST_CASE("trivially copyable entries of 0.6.0 keep their values, although `fields` has another order") {
+  TEST_CASE("trivially copyable entries keep their values, although `fields` has another order") {
     using File = native::StorageFile<compat::Booking>;
-    const StoredFile stored(source_text("tests/compat/6a78ff73/storage-padded.bin"));
+    std::string release;
+    SUBCASE("0.6.0") release = "6a78ff73";
+    SUBCASE("0.7.0") release = "b8a68595";
+    const StoredFile stored(source_text("tests/compat/" + release + "/storage-padded.bin"));
     std::vector<compat::Booking> expected(std::begin(compat::kSampleBookings),
                                           std::end(compat::kSampleBookings));
     // The second round reads the released entries together with one that this version has appended.
@@ -193,6 +197,7 @@ TEST_SUITE("library") {
     SUBCASE("0.4.0") release = "a58d9801";
     SUBCASE("0.5.0") release = "399863af";
     SUBCASE("0.6.0") release = "6a78ff73";
+    SUBCASE("0.7.0") release = "b8a68595";
     const std::string journal = source_text("tests/compat/" + release + "/storage-changes.bin");
     const auto records = from_bytes<std::vector<std::string>>(journal).value();
     omnipaxos::Storage<KeyValue> storage;
@@ -221,8 +226,8 @@ TEST_SUITE("library") {
     check_options(storage.state.values());
   }
 
-  TEST_CASE("a message of 0.6.0 that announces a configuration keeps its quorums and metadata") {
-    const std::string bytes = source_text("tests/compat/6a78ff73/peer-options.bin");
+  TEST_CASE("a message of 0.7.0 that announces a configuration keeps its quorums and metadata") {
+    const std::string bytes = source_text("tests/compat/b8a68595/peer-options.bin");
     const auto message = from_bytes<omnipaxos::Message<char>>(bytes);
     REQUIRE(message);
     const auto* announced = std::get_if<omnipaxos::NewConfiguration>(&message->body);

@@ -34,6 +34,7 @@ std::string fixture_path(const std::string& name) {
   SUBCASE("0.4.0") release = "a58d9801";
   SUBCASE("0.5.0") release = "399863af";
   SUBCASE("0.6.0") release = "6a78ff73";
+  SUBCASE("0.7.0") release = "b8a68595";
   return source_path("tests/compat/" + release + "/" + name);
 }
 
@@ -45,6 +46,7 @@ std::string fixture_since_020(const std::string& name) {
   SUBCASE("0.4.0") release = "a58d9801";
   SUBCASE("0.5.0") release = "399863af";
   SUBCASE("0.6.0") release = "6a78ff73";
+  SUBCASE("0.7.0") release = "b8a68595";
   return source_text("tests/compat/" + release + "/" + name);
 }
 
@@ -74,7 +76,7 @@ std::string in_current_case_format(std::string text) {
 TEST_SUITE("release formats") {
   TEST_CASE(
       "peer messages decode to the same kind, sender, receiver and ballot, and encode to the same bytes") {
-    std::ifstream file(source_path("tests/compat/6a78ff73/peer-messages.txt"));
+    std::ifstream file(source_path("tests/compat/b8a68595/peer-messages.txt"));
     std::string id, hexadecimal;
     uint64_t kind = 0, from = 0, to = 0, ballot = 0, count = 0;
     for (; file >> id >> kind >> from >> to >> ballot >> hexadecimal; ++count) {
@@ -97,7 +99,7 @@ TEST_SUITE("release formats") {
 
 #ifdef PAXOSCOPE_SERVERS
   TEST_CASE("a peer's greeting keeps its framing, version and fields") {
-    const std::string bytes = source_text("tests/compat/6a78ff73/peer-greeting.bin");
+    const std::string bytes = source_text("tests/compat/b8a68595/peer-greeting.bin");
     const native::FoundRecord found = native::find_record(bytes, 0);
     REQUIRE(found.state == native::FoundRecord::State::whole);
     CHECK(found.record.kind == native::RecordKind::hello);
@@ -117,7 +119,7 @@ TEST_SUITE("release formats") {
   }
 
   TEST_CASE("the flags in a recorded greeting are those that a server requires") {
-    const std::string bytes = source_text("tests/compat/6a78ff73/peer-greeting-flags.bin");
+    const std::string bytes = source_text("tests/compat/b8a68595/peer-greeting-flags.bin");
     const native::FoundRecord found = native::find_record(bytes, 0);
     REQUIRE(found.state == native::FoundRecord::State::whole);
     const auto hello = from_bytes<native::Hello>(found.record.payload);
@@ -176,15 +178,16 @@ TEST_SUITE("release formats") {
           Fault{FaultKind::kill, 120'000, 20'002, Trigger::wal_rotation, Victim::follower, 3, 4});
   }
 
-  TEST_CASE("a server case in format 2 also keeps its bandwidths") {
+  TEST_CASE("a server case in format 2 or 3 also keeps its bandwidths") {
     namespace workload = native::sim::workload;
     std::string release;
     SUBCASE("0.3.0") release = "4b5bd5d4";
     SUBCASE("0.4.0") release = "a58d9801";
     SUBCASE("0.5.0") release = "399863af";
     SUBCASE("0.6.0") release = "6a78ff73";
+    SUBCASE("0.7.0") release = "b8a68595";
     const std::string text = source_text("tests/compat/" + release + "/server-bandwidth.case");
-    CHECK(text.find("server_case = 2\n") != std::string::npos);
+    CHECK(text.find(release == "b8a68595" ? "server_case = 3\n" : "server_case = 2\n") != std::string::npos);
     auto saved = workload::read_server_case(text, server_protocols());
     REQUIRE_MESSAGE(saved, saved.error().text);
     CHECK(workload::write_server_case(*saved) == in_current_case_format(text));

@@ -31,6 +31,7 @@ TEST_CASE("cases that releases 0.3.0 and later saved in format 3 keep every valu
   SUBCASE("0.4.0") release = "a58d9801";
   SUBCASE("0.5.0") release = "399863af";
   SUBCASE("0.6.0") release = "6a78ff73";
+  SUBCASE("0.7.0") release = "b8a68595";
   CHECK(read_released(release + "/lab.case") == sample_lab_case());
   CHECK(read_released(release + "/node.case") == sample_node_case());
   CHECK(read_released(release + "/key-value.case") == sample_key_value_case());

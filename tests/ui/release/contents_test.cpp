@@ -4,6 +4,7 @@
 
 #include <doctest/doctest.h>
 
+#include <span>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -14,6 +15,7 @@
 #include "tests/files.h"
 #include "tests/required.h"
 #include "tests/ui/shown.h"
+#include "ui/screens/lecture/lecture_parts.h"
 #include "work/work_directory.h"
 #include "work/work_file.h"
 
@@ -23,7 +25,7 @@ using namespace paxoscope;
 using compat::contents_of;
 
 const std::string kRelease040 = "tests/compat/a58d9801/", kRelease050 = "tests/compat/399863af/",
-                  kRelease060 = "tests/compat/6a78ff73/";
+                  kRelease060 = "tests/compat/6a78ff73/", kRelease070 = "tests/compat/b8a68595/";
 
 /// Makes the calling test case run once for each release from 0.4.0 on, and returns its directory.
 std::string each_release() {
@@ -31,6 +33,7 @@ std::string each_release() {
   SUBCASE("0.4.0") release = kRelease040;
   SUBCASE("0.5.0") release = kRelease050;
   SUBCASE("0.6.0") release = kRelease060;
+  SUBCASE("0.7.0") release = kRelease070;
   return release;
 }
 
@@ -59,6 +62,8 @@ std::string contents_of_item(const WorkItem& item) {
   const std::string summary = contents_of(item.summary);
   if (item.summary.kind == WorkKind::assignment)
     return summary + contents_of(required(open_saved_assignment(item)));
+  if (item.summary.kind == WorkKind::lecture)
+    return summary + contents_of(required(open_saved_lecture(item)));
   const OpenedRun opened = required(open_saved_run(item));
   if (opened.draft) {
     const Scenario lesson = required(load_scenario(required(saved_lesson_text(opened)), "lesson"));
@@ -87,24 +92,58 @@ TEST_CASE("work that a release exported keeps its assignment, experiment and les
   CHECK(import_whole(each_release() + "work").size() == 3);
 }
 
-TEST_CASE("story lessons and a comparison of release 0.6.0 play the same as a work item, a file and a link") {
-  const std::vector<WorkItem> items = import_whole(kRelease060 + "story-work");
-  REQUIRE(items.size() == std::size(compat::kStorySamples));
-  std::istringstream links(source_text(kRelease060 + "story-links.txt"));
+/// Checks the `samples` of a release that are in `group`-work.paxoscope, `group`-links.txt and files of their
+/// own. A file's playback is listed under `file_suffix`.
+void check_each_form(const std::string& release, const std::string& group,
+                     std::span<const char* const> samples, const std::string& file_suffix) {
+  const std::vector<WorkItem> items = import_whole(release + group + "-work");
+  REQUIRE(items.size() == samples.size());
+  std::istringstream links(source_text(release + group + "-links.txt"));
   for (size_t i = 0; i < items.size(); ++i) {
-    const std::string stem = kRelease060 + compat::kStorySamples[i];
-    const auto check_playback = [&](const std::string& form, const std::unique_ptr<Run>& run) {
+    const std::string stem = release + samples[i];
+    const auto check_playback = [&](const std::string& form, const std::unique_ptr<Run>& run,
+                                    const std::string& suffix = "") {
       INFO(stem, " as ", form);
-      check_contents(compat::playback_of(*run), stem + "-contents.txt");
+      check_contents(compat::playback_of(*run), stem + suffix + "-contents.txt");
     };
     OpenedRun opened = required(open_saved_run(items[i]));
     if (opened.draft) opened.run = required(start_run(required(saved_lesson_text(opened)), {}));
     check_playback("a work item", opened.run);
-    check_playback("a file", required(start_run(source_text(stem + ".toml"), {})));
+    check_playback("a file", required(start_run(source_text(stem + ".toml"), {})), file_suffix);
     std::string link;
     std::getline(links, link);
     check_playback("a link", required(open_link(required(decode_link(link)))));
   }
+}
+
+TEST_CASE("story lessons and a comparison of a release play the same as a work item, a file and a link") {
+  std::string release;
+  SUBCASE("0.6.0") release = kRelease060;
+  SUBCASE("0.7.0") release = kRelease070;
+  check_each_form(release, "story", compat::kStorySamples, "");
+}
+
+TEST_CASE("edited experiments of release 0.7.0 keep their runs as a work item, a file and a link") {
+  // A saved file runs for longer after its last action.
+  check_each_form(kRelease070, "edited", compat::kEditedSamples, "-file");
+}
+
+TEST_CASE("a lecture of release 0.7.0 keeps every part as a work item, a file and a link") {
+  const std::vector<WorkItem> items = import_whole(kRelease070 + "lecture-work");
+  REQUIRE(items.size() == 1);
+  const std::string text = source_text(kRelease070 + "lecture.txt");
+  const Lecture lecture = required(read_lecture(text));
+  check_contents(contents_of(items[0].summary) + contents_of(lecture),
+                 kRelease070 + "lecture-work-contents.txt");
+  for (const LecturePart& part : lecture.parts)
+    if (!part.source.empty()) CHECK(required(ui::part_lesson(part, lecture.shows_futures, {})).lesson);
+
+  std::string address;
+  std::istringstream(source_text(kRelease070 + "lecture-link.txt")) >> address;
+  const Link link = required(decode_link(address));
+  CHECK(link.source == text);
+  CHECK(link.step == 3);
+  CHECK(link.at == 2);
 }
 
 TEST_CASE("a work directory of a release keeps its item") {
@@ -140,6 +179,7 @@ TEST_CASE("links of release 0.5.0 or later that name a view open in it, at the s
   std::string release;
   SUBCASE("0.5.0") release = kRelease050;
   SUBCASE("0.6.0") release = kRelease060;
+  SUBCASE("0.7.0") release = kRelease070;
   std::istringstream links(source_text(release + "view-links.txt"));
   std::string contents;
   for (std::string text; std::getline(links, text);) {

@@ -21,6 +21,7 @@ std::string fixture(const std::string& name) {
   SUBCASE("0.4.0") release = "a58d9801";
   SUBCASE("0.5.0") release = "399863af";
   SUBCASE("0.6.0") release = "6a78ff73";
+  SUBCASE("0.7.0") release = "b8a68595";
   return source_text("tests/compat/" + release + "/" + name);
 }
 

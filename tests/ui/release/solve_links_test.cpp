@@ -26,6 +26,10 @@ TEST_CASE("Solve links that a release wrote keep their kind, protocol and text")
     release = "6a78ff73";
     questions = paxoscope::solve::sample_linked_questions_since_060();
   }
+  SUBCASE("0.7.0") {
+    release = "b8a68595";
+    questions = paxoscope::solve::sample_linked_questions_since_060();
+  }
   std::istringstream links(source_text("tests/compat/" + release + "/solve-links.txt"));
   for (const auto& expected : questions) {
     std::string link;

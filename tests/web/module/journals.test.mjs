@@ -62,7 +62,7 @@ test('a journal of 0.2.0 replays if anything tells its edition, and has a warnin
   assert.ok(0 < alone && alone < whole);
 });
 
-for (const [version, release] of [['0.3.0', '4b5bd5d4'], ['0.4.0', 'a58d9801'], ['0.5.0', '399863af'], ['0.6.0', '6a78ff73']]) {
+for (const [version, release] of [['0.3.0', '4b5bd5d4'], ['0.4.0', 'a58d9801'], ['0.5.0', '399863af'], ['0.6.0', '6a78ff73'], ['0.7.0', 'b8a68595']]) {
   test(`journals of ${version} replay in the edition that they name, without a warning`, () => {
     const recorded = journalsOf(release);
     for (const edition of [1, 2]) assert.ok(recorded.some(({position}) => position.journal.startsWith(`# edition ${edition}\n`)));

@@ -6,7 +6,7 @@ import {test} from 'node:test';
 import {pathToFileURL} from 'node:url';
 import {kRoot, kSite} from './native.mjs';
 
-const kReleases = ['94a3fe2', '6f9e6d80', 'a6b796cd', '4b5bd5d4', 'a58d9801', '399863af', '6a78ff73'];
+const kReleases = ['94a3fe2', '6f9e6d80', 'a6b796cd', '4b5bd5d4', 'a58d9801', '399863af', '6a78ff73', 'b8a68595'];
 const fixture = (release, name) => JSON.parse(readFileSync(path.join(kRoot, 'tests/compat', release, name), 'utf8'));
 
 for (const release of kReleases) {
