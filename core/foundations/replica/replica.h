@@ -110,6 +110,13 @@ struct News {
   const char* rule = "";
 };
 
+/// The timestamp that a register's coordinator has given a client's write. All attempts of the write must share it.
+struct ChosenTimestamp {
+  uint32_t client = 0;
+  uint32_t number = 0;  ///< The client's number for the write.
+  WriteStamp stamp = {};
+};
+
 /// What a server has to say after an event.
 template <class T>
 struct Output {
@@ -117,11 +124,14 @@ struct Output {
   std::vector<News<T>> news;
   std::vector<Note> notes;         ///< which rules moved it; only where steps are explained
   uint64_t write = 0;              ///< the number of the newest write; durable() holds it
+  /// The host must pass these to Replica::adopt_timestamp() of each server that has, or later gets, another attempt.
+  std::vector<ChosenTimestamp> timestamps = {};
 
   void clear() {
     messages.clear();
     news.clear();
     notes.clear();
+    timestamps.clear();
   }
 };
 
@@ -224,6 +234,8 @@ class Replica {
   virtual void reseed(uint64_t) {}
   /// Returns the acceptances since it started that count towards a quorum although no disk shows them.
   virtual std::span<const UnstoredAcceptance> unstored_acceptances() const { return {}; }
+  /// Makes this server's open attempts of that write finish it with that timestamp. It causes no output.
+  virtual void adopt_timestamp(const ChosenTimestamp&) {}
 };
 
 struct Start {

@@ -28,8 +28,8 @@ struct Config {
   uint32_t max_sessions = 1024;   ///< The clients that a register remembers, ≥ 1. It must not grow at a restart.
   SwitchSet switches;
   bool explain = true;            ///< an observer that keeps notes is told them
-  /// Weakens `drop_repeats`, for the simulator, whose clients move between servers: any server accepts a retry, and recognizes it only
-  /// if its query finds an earlier attempt. An attempt that the query misses can take effect a second time.
+  /// Replaces the home servers of `drop_repeats`, for the simulator, whose clients move between servers. Any server accepts a retry.
+  /// Its query can miss an earlier attempt, so the host must pass on each write's timestamp (Request::write_id).
   bool retry_anywhere = false;
 
   bool on(Switch which) const { return quorum_register::on(switches, which); }

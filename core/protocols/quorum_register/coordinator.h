@@ -62,6 +62,13 @@ class Coordinator {
     return check_session(request.session, server.stable().find(request.key), server.config);
   }
 
+  /// Keeps the attempts of a write that have not reached their store phase from choosing a second timestamp.
+  void adopt_timestamp(const WriteTimestamp& chosen) {
+    for (Operation& operation : operations_)
+      if (operation.request.write_id == chosen.write_id && operation.phase != Phase::store)
+        operation.adopted = chosen.stamp;
+  }
+
   void handle_query_reply(Server& server, ServerId from, uint64_t id, const QueryAnswer<V>& reply) {
     Operation* const operation = find_operation(server, id, Phase::query);
     server.observer.report(QueryReplyReceived<V>{id, operation ? operation->id : 0, reply.written});
@@ -145,11 +152,12 @@ class Coordinator {
   }
 
   std::vector<Settled<V>> take_results() { return std::exchange(results_, {}); }
+  std::vector<WriteTimestamp> take_timestamps() { return std::exchange(timestamps_, {}); }
   [[nodiscard]] const std::vector<Operation>& operations() const { return operations_; }
   [[nodiscard]] uint64_t now() const { return now_; }
 
   void add_to(Hasher& hasher) const {
-    PAXO_HASH_MEMBERS(hasher, add(operations_, last_counter_), add_clock(now_), skip(results_));
+    PAXO_HASH_MEMBERS(hasher, add(operations_, last_counter_), add_clock(now_), skip(results_, timestamps_));
   }
 
  private:
@@ -191,19 +199,25 @@ class Coordinator {
 
   void start_store_phase(Server& server, Operation& operation) {
     PAXO_ASSERT(operation.phase != Phase::store);
-    // If some server has stored an earlier attempt of this write, a second timestamp would apply it twice.
-    // The retry writes back instead, as a read does.
+    // If another attempt of this write has a timestamp, a second one would apply it twice. The retry writes
+    // back instead, as a read does. The quorum may have missed that attempt, so it counts like a reply.
+    const Request<V, K>& request = operation.request;
+    const bool uses_adopted = operation.adopted > operation.written.stamp;
+    if (uses_adopted) operation.written = {operation.adopted, request.value, request.session};
+    operation.repeated |= operation.adopted.number != 0;
     const bool is_new_write = is_write(operation) && !operation.repeated;
     const Writer writer{server.config.id, server.stable().incarnation, static_cast<uint32_t>(operation.id)};
     const Stamp highest = operation.written.stamp;
-    server.observer.report(QueryPhaseEnded{highest, operation.answers, is_new_write ? &writer : nullptr});
-    if (is_new_write)
-      operation.written = {next_timestamp(highest, writer, server.rules), operation.request.value,
-                           operation.request.session};
-    if (is_new_write && is_home_write(server, operation))
-      server.persist_timestamp(operation.request.key, operation.written);
-
+    server.observer.report(
+        QueryPhaseEnded{highest, operation.answers, is_new_write ? &writer : nullptr, uses_adopted});
     operation.phase = Phase::store;
+    if (is_new_write) {
+      operation.written = {next_timestamp(highest, writer, server.rules), request.value, request.session};
+      if (is_home_write(server, operation)) server.persist_timestamp(request.key, operation.written);
+      if (request.write_id != 0)
+        adopt_timestamp(timestamps_.emplace_back(WriteTimestamp{request.write_id, operation.written.stamp}));
+    }
+
     operation.answered = 0;
     operation.answers = 0;
     server.observer.report(StoreSent<V>{operation.written, is_new_write});
@@ -263,6 +277,7 @@ class Coordinator {
 
   std::vector<Operation> operations_;  ///< Ascending by ID.
   std::vector<Settled<V>> results_;
+  std::vector<WriteTimestamp> timestamps_;
   uint32_t last_counter_ = 0;  ///< Numbers the requests of this incarnation.
   uint64_t now_ = 0;           ///< In ticks since the server started.
 };

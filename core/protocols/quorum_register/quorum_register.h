@@ -50,6 +50,10 @@ class QuorumRegister {
   }
   /// Returns the operations that have finished since the last call.
   std::vector<Settled<V>> take_settled() { return coordinator_.take_results(); }
+  /// Returns the timestamps that writes with a Request::write_id have been given here since the last call.
+  std::vector<WriteTimestamp> take_timestamps() { return coordinator_.take_timestamps(); }
+  /// Makes the open attempts of that write finish it with that timestamp.
+  void adopt_timestamp(const WriteTimestamp& chosen) { coordinator_.adopt_timestamp(chosen); }
 
   // ---- Time
 

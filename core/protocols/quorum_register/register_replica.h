@@ -98,7 +98,7 @@ class RegisterReplica final
   using CodedReplica::CodedReplica;
 
   /// Puts and gets. A client that asks for several things at once sends a number before it has an end for the lower ones:
-  /// those requests have no session.
+  /// those requests have no session, so only their timestamp identifies a retry.
   Result<uint64_t> propose(const Command& entry) override {
     const Operation operation = parse_operation(entry.label());
     if (operation.kind != OperationKind::get && operation.kind != OperationKind::put)
@@ -109,6 +109,7 @@ class RegisterReplica final
       request.kind = quorum_register::RequestKind::write;
       request.value = {ShortText(operation.value), entry.client, entry.number};
       if (entry.open == 0) request.session = {entry.client, entry.number};
+      if (entry.client != 0 && server_.config().drop_repeats) request.write_id = write_id(entry.client, entry.number);
     }
     const auto taken = server_.request(std::move(request));
     if (!taken) return fail("too many requests are pending at this server; try again later");
@@ -117,6 +118,8 @@ class RegisterReplica final
   }
   void take(Output<Command>& out) override {
     CodedReplica::take(out);
+    for (const auto& [id, stamp] : server_.take_timestamps())
+      out.timestamps.push_back({static_cast<uint32_t>(id >> 32), static_cast<uint32_t>(id), stamp_of(stamp)});
     for (const auto& how : server_.take_settled()) {
       const auto asked = std::find_if(asked_.begin(), asked_.end(), [&](const auto& one) { return one.first == how.operation; });
       PAXO_ASSERT(asked != asked_.end());
@@ -129,6 +132,10 @@ class RegisterReplica final
         news.value = Command::make(how.value.client, how.value.number, concat(key, "=", how.value.text.view()));
       asked_.erase(asked);
     }
+  }
+  void adopt_timestamp(const ChosenTimestamp& chosen) override {
+    const auto [number, server, incarnation, counter] = chosen.stamp;
+    server_.adopt_timestamp({write_id(chosen.client, chosen.number), {number, {server, incarnation, counter}}});
   }
   Facts facts() const override {
     return {.promised = durable().facts().promised,
@@ -158,6 +165,7 @@ class RegisterReplica final
   }
 
  private:
+  static uint64_t write_id(uint32_t client, uint32_t number) { return uint64_t{client} << 32 | number; }
   void describe_rounds(ServerView& view) const;
 
   std::vector<std::pair<uint64_t, Command>> asked_;  ///< by operation, ascending: those without an end

@@ -44,6 +44,7 @@ struct QueryPhaseEnded {
   const Stamp& highest;
   uint32_t replies;
   const Writer* writer;  ///< Null for a write-back.
+  bool is_adopted;       ///< `highest` is another attempt's timestamp, which no reply has reported.
 };
 template <class V>
 struct StoreSent {

@@ -18,13 +18,23 @@ struct Request {
   K key{};
   V value{};        ///< write
   Session session;  ///< write, with Config::drop_repeats
+  /// With Config::retry_anywhere: the same for all attempts of a write, or 0. Before any server takes another step, the host
+  /// must pass the results of QuorumRegister::take_timestamps() to adopt_timestamp() wherever another attempt is open. It
+  /// must do the same for a later attempt, directly after request().
+  uint64_t write_id = 0;
 
   static Request read(K key = {}) { return {RequestKind::read, std::move(key), {}, {}}; }
   static Request write(V value, K key = {}, Session session = {}) {
     return {RequestKind::write, std::move(key), std::move(value), session};
   }
 
-  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(kind, key, value, session)); }
+  void add_to(Hasher& hasher) const { PAXO_HASH_MEMBERS(hasher, add(kind, key, value, session, write_id)); }
+};
+
+/// The timestamp that a coordinator has given the write with this Request::write_id.
+struct WriteTimestamp {
+  uint64_t write_id = 0;
+  Stamp stamp;
 };
 
 enum class Outcome : uint8_t {
@@ -61,10 +71,11 @@ struct Operation {
   uint64_t sent_at = 0;     ///< the last round of messages
   Written<V> written;       ///< query: the highest that was heard of; store: what is stored
   bool repeated = false;    ///< somebody has stored it before
+  Stamp adopted;            ///< The timestamp of another attempt of this write, if its number is not 0.
 
   void add_to(Hasher& hasher) const {
     PAXO_HASH_MEMBERS(hasher,
-                      add(id, request, phase, answered, answers, asked_at, sent_at, written, repeated));
+                      add(id, request, phase, answered, answers, asked_at, sent_at, written, repeated, adopted));
   }
 };
 

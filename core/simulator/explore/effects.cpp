@@ -8,7 +8,9 @@ namespace paxoscope {
 
 namespace {
 
-uint64_t move_key(const Move& move, uint32_t state) { return hash_of(uint64_t{move.which} << 8 | static_cast<uint64_t>(move.kind), state); }
+uint64_t move_key(const Move& move, uint32_t state, const Effects::Watch& watch) {
+  return hash_of(uint64_t{move.which} << 8 | static_cast<uint64_t>(move.kind), state) + watch.timestamps;
+}
 
 /// All that Checker and ChosenLog read of a server.
 uint64_t sight_of(const World::Host& host) {
@@ -33,19 +35,19 @@ uint64_t told_in(const World& world) {
 }  // namespace
 
 std::optional<Effects::Outcome> Effects::outcome(const Move& move, uint32_t state, const Watch& watch) const {
-  const auto known = effects_.find(move_key(move, state));
+  const auto known = effects_.find(move_key(move, state, watch));
   if (known == effects_.end()) return std::nullopt;
   const Effect& effect = known->second;
   const uint64_t sights = watch.sights - servers_[state].sight + servers_[effect.server].sight;
-  if (sights == watch.sights && effect.told == 0) return Outcome{&effect, watch};
+  if (sights == watch.sights && effect.told == 0) return Outcome{&effect, {watch.past, sights, effect.timestamps}};
   const auto past = pasts_.find(key_of(watch, effect));
   if (past == pasts_.end()) return std::nullopt;
-  return Outcome{&effect, {past->second, sights}};
+  return Outcome{&effect, {past->second, sights, effect.timestamps}};
 }
 
 Effects::Outcome Effects::learn(const Move& move, uint32_t state, const Watch& watch, const Situation& behind) {
   const World& world = behind.world;
-  const auto [at, fresh] = effects_.try_emplace(move_key(move, state));
+  const auto [at, fresh] = effects_.try_emplace(move_key(move, state, watch));
   Effect& effect = at->second;
   if (fresh) {
     effect.server = number_server(world, move.position);
@@ -53,6 +55,7 @@ Effects::Outcome Effects::learn(const Move& move, uint32_t state, const Watch& w
     effect.contents = number_messages(world, world.event(), sent_);
     effect.count = static_cast<uint32_t>(sent_.size()) - effect.first;
     effect.told = checks_ ? told_in(world) : 0;
+    effect.timestamps = world.timestamps_hash();
   }
   pasts_.try_emplace(key_of(watch, effect), past_of(behind));
   return *outcome(move, state, watch);

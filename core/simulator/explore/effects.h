@@ -34,11 +34,15 @@ class Effects {
     uint32_t first, count;  ///< for sent()
     uint64_t contents;      ///< the sum of the contents of what it sends
     uint64_t told;          ///< a hash of what it tells clients; 0: nothing
+    uint64_t timestamps;    ///< Watch::timestamps after the move.
   };
   /// What watchers have before them.
   struct Watch {
     uint64_t past = 0;    ///< by past_of()
     uint64_t sights = 0;  ///< the sum over all servers
+    /// World::timestamps_hash(). Choosing a timestamp also changes the coordinators of that write's other attempts, whose
+    /// numbers stay as they were. So an effect holds only for the hash with which it was learnt.
+    uint64_t timestamps = 0;
   };
   struct Outcome {
     const Effect* effect;

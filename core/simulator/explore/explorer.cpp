@@ -22,6 +22,7 @@ Explorer::Explorer(Situation start, ExploreBounds bounds, ExploreGoal goal)
   PAXO_ASSERT(world.config().disk.max_us == 0);
   Sums sums;
   sums.watch.past = effects_.past_of(walk_.go_to(0));
+  sums.watch.timestamps = world.timestamps_hash();
   if (world.traits().signs_messages) sums.wishes = static_cast<uint16_t>(bounds_.wishes.size());  // The walk has sent them.
   for (size_t i = 0; i < participants_; ++i) {
     next_.numbers.push_back(effects_.number_server(world, i));
@@ -54,7 +55,7 @@ bool Explorer::go_on(uint64_t situations, const Spread& spread) {
 }
 
 Fingerprint Explorer::Sums::fingerprint() const {
-  const uint64_t rest = hash_of(uint64_t{timers} << 32 | crashes, uint64_t{repeats} << 32 | uint64_t{lies} << 16 | wishes, watch.past);
+  const uint64_t rest = hash_of(uint64_t{timers} << 32 | crashes, uint64_t{repeats} << 32 | uint64_t{lies} << 16 | wishes, watch.past + watch.timestamps);
   return {hash_of(rest, servers, messages), hash_of(messages, rest, servers)};
 }
 

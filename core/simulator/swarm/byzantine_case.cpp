@@ -148,8 +148,8 @@ class ByzantineDrawer {
       client.start_us = rng_.between(1'000, timeout_us * 2);
       client.think_us = draw_log(rng_, timeout_us / 8, timeout_us * 4);
       client.timeout_us = draw_log(rng_, timeout_us, timeout_us * 4);
-      // A signing client retries for ever in any case, and a register would apply a retried write twice.
-      if (!options_.signs_messages && !options_.registers) client.tries = 3;
+      // A signing client retries for ever in any case.
+      if (!options_.signs_messages) client.tries = 3;
       client.keys = static_cast<uint32_t>(rng_.between(1, 2));
       client.mix = options_.registers ? OperationMix{2, 2} : OperationMix{3, 3, 1, 2, 1};
       if (drawn_.quiet) client.operations = static_cast<uint32_t>(rng_.between(1, 10));

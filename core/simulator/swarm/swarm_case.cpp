@@ -349,9 +349,9 @@ class Drawer {
     if (on && !world().datagram) world().message_entries = entries;
   }
 
-  /// Quorums of other sizes often; few keys, which many write and read. A write is not tried again elsewhere: where no server
-  /// has seen its first try, it may take effect twice. Nobody tries without end: where requests wait for their turn, answers
-  /// may always come after a try was given up.
+  /// Quorums of other sizes often; few keys, which many write and read. Without sessions a retried write takes effect twice,
+  /// so it is not retried then. Nobody tries without end: where requests wait for their turn, answers may always come after
+  /// a try was given up.
   void draw_registers() {
     if (world().write_quorum == 0 && read_rng_.chance_permille(300)) world().write_quorum = 1;
     draw_quorums(read_rng_, static_cast<uint32_t>(world().servers.size()));
@@ -362,7 +362,7 @@ class Drawer {
       const auto writes = static_cast<uint16_t>(read_rng_.below(4));
       client.mix = {writes, static_cast<uint16_t>(read_rng_.between(1, 4))};
       client.keys = keys;
-      if (writes != 0 || client.tries == 0) client.tries = 1;
+      if ((writes != 0 && !world().sessions) || client.tries == 0) client.tries = 1;
     }
   }
 

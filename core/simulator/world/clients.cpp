@@ -207,6 +207,15 @@ void SimClients::cancel(const Command& command, ServerId server, const ClientSem
   }
 }
 
+void SimClients::keep_timestamp(const ChosenTimestamp& chosen) {
+  PAXO_ASSERT(chosen.client != 0 && chosen.client <= clients_.size());
+  Hasher hasher;
+  hasher.add(chosen.client, chosen.number, chosen.stamp);
+  timestamps_hash_ += hasher.value();
+  for (SimOperation& operation : clients_[chosen.client - 1].open)
+    if (operation.command.number == chosen.number) operation.stamp = chosen.stamp;
+}
+
 void SimClients::forget_accepted(ServerId server) {
   for (SimClient& client : clients_)
     for (SimOperation& operation : client.open)
@@ -269,8 +278,8 @@ void SimClients::postpone(TimeUs duration_us) {
 }
 
 void SimClients::add_to(Hasher& hasher) const {
-  // The history and the count only record the past.
-  PAXO_HASH_MEMBERS(hasher, add(clients_, next_proposal_), skip(history_, timeouts_));
+  // The history, the count and the hash only record the past.
+  PAXO_HASH_MEMBERS(hasher, add(clients_, next_proposal_), skip(history_, timeouts_, timestamps_hash_));
 }
 
 }  // namespace paxoscope

@@ -12,6 +12,7 @@
 #include "replica/command.h"
 #include "replica/key_value.h"
 #include "replica/protocol_kind.h"
+#include "replica/replica.h"
 #include "view/client_history.h"
 #include "world/event_queue.h"
 #include "world/world_config.h"
@@ -26,9 +27,11 @@ struct SimOperation {
   bool asked = false;   ///< The server has accepted the attempt, and has not crashed since.
   bool again = false;   ///< The attempt was cancelled.
   bool certain = true;  ///< No earlier attempt can still take effect.
+  /// The timestamp that a register's coordinator has given this write. Every retry carries it.
+  WriteStamp stamp = {};
 
   void add_to(Hasher& hasher) const {
-    PAXO_HASH_MEMBERS(hasher, add(command), add_clock(at, due_us, asked, again, certain));
+    PAXO_HASH_MEMBERS(hasher, add(command, stamp), add_clock(at, due_us, asked, again, certain));
   }
 };
 
@@ -72,6 +75,8 @@ class SimClients {
   const History& history() const { return history_; }
   /// Returns how often a client's timeout has expired before its request was answered.
   uint64_t timeouts() const { return timeouts_; }
+  /// Returns a hash of all that keep_timestamp() has been given, in any order.
+  uint64_t timestamps_hash() const { return timestamps_hash_; }
   /// Adds an entry to the history, in the current event.
   void record(HistoryEventKind kind, ServerId server, const Command& command, const EventQueue& queue,
               const ShortText& text = {}) {
@@ -125,6 +130,8 @@ class SimClients {
   /// retries there or ends the operation.
   void cancel(const Command& command, ServerId server, const ClientSemantics& semantics,
               const WorldConfig& config, EventQueue& queue);
+  /// Keeps the timestamp for the retries of that write, if it is still open.
+  void keep_timestamp(const ChosenTimestamp& chosen);
   /// Notes that a server has crashed, and so will not answer the attempts that it had accepted.
   void forget_accepted(ServerId server);
 
@@ -155,6 +162,7 @@ class SimClients {
   std::vector<SimClient> clients_;
   History history_;
   uint64_t timeouts_ = 0;
+  uint64_t timestamps_hash_ = 0;
   uint32_t next_proposal_ = 1;
 };
 

@@ -162,6 +162,7 @@ void World::pump(uint32_t position, Recorder* recorder) {
   if (!host.server) return;
   const bool moved = hosts_.take_output(position, *protocol_, output_);
   if (recorder != nullptr && !output_.notes.empty()) recorder->noted(output_.notes);
+  for (const ChosenTimestamp& chosen : output_.timestamps) share_timestamp(chosen);
   if (marked_ != 0 || signing_clients_) {
     for (const Envelope& message : output_.messages) route(host.id, message, recorder);
   } else {

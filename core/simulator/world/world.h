@@ -114,6 +114,8 @@ class World {
   LatencyConfig disk_latency(const Host& host) const;
   const std::vector<Client>& clients() const { return clients_.all(); }
   uint64_t client_timeouts() const { return clients_.timeouts(); }
+  /// Returns a hash of the timestamps that a register's coordinators have given the clients' writes.
+  uint64_t timestamps_hash() const { return clients_.timestamps_hash(); }
   /// Returns whether this address belongs to a server, a twin or a signing client.
   bool has_participant(ServerId address) const { return network_.has_endpoint(address); }
   /// Both ends must be participants, and at most one of them a client.
@@ -210,6 +212,7 @@ class World {
   void client_acts(uint32_t position, Recorder* recorder);
   void ask_next(uint32_t position, Recorder* recorder);
   void ask(uint32_t position, size_t which, Recorder* recorder);
+  void share_timestamp(const ChosenTimestamp& chosen);
   bool propose_at(Host& host, const Command& command);
   /// `operation`: somebody waits for what it gives.
   void add_future(Host& host, uint64_t number, const Command& command, bool operation);

@@ -1,4 +1,6 @@
 // World: requests on their way from clients to servers.
+#include <algorithm>
+
 #include "world/signing_clients.h"
 #include "world/world.h"
 
@@ -59,7 +61,18 @@ void World::ask(uint32_t position, size_t which, Recorder* recorder) {
     }
   if (counts_ticks()) hosts_.account_ticks(at, now_us());
   clients_.set_accepted(position, which, propose_at(host, waiting.command));
+  if (waiting.stamp.number != 0) host.server->adopt_timestamp({waiting.command.client, waiting.command.number, waiting.stamp});
   pump(at, recorder);
+}
+
+/// A write that got two timestamps could be read, overwritten and then read again. So a coordinator has the client confirm its
+/// timestamp before it stores, and the client confirms only the first. Clients reach servers without delay, so that amounts to
+/// telling the client and all other coordinators now.
+void World::share_timestamp(const ChosenTimestamp& chosen) {
+  clients_.keep_timestamp(chosen);
+  const auto is_attempt = [&](const OpenFuture& open) { return open.command.client == chosen.client && open.command.number == chosen.number; };
+  for (uint32_t position = 0; position < hosts_.size(); ++position)
+    if (Host& host = hosts_[position]; std::ranges::any_of(host.futures, is_attempt)) host.server->adopt_timestamp(chosen);
 }
 
 bool World::propose_at(Host& host, const Command& command) {

@@ -82,7 +82,7 @@ inline constexpr ClaimKind kQuorumUnnoticed{"that is a quorum, but {s} does not 
 inline constexpr ClaimKind kAcknowledges{"{s} acknowledges the write {e}"};
 inline constexpr ClaimKind kHasAcknowledgements{"it has {an acknowledgement|acknowledgements} from {set}"};
 inline constexpr ClaimKind kFindsEarlierAttempt{
-    "a retry has found that an earlier attempt was stored, and has not written it again"};
+    "a retry has found that another attempt had a timestamp, and has not chosen a second one"};
 inline constexpr ClaimKind kHold{"{set} {holds|hold} {text}, with timestamp {b}"};
 inline constexpr ClaimKind kOnlyHold{"only {set} {holds|hold} {text}, and a quorum is {n}"};
 inline constexpr ClaimKind kHoldNewer{"{set} already {holds|hold} a newer value, which wins"};

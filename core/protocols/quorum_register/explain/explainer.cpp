@@ -51,6 +51,11 @@ void write_notes(const NoteWriter& notes, const QueryPhaseEnded& end) {
   if (end.writer != nullptr)
     notes.add(Rule::A2,
               "{s} picks a timestamp above {0}: that is the highest one reported by a quorum of {1}", values);
+  else if (end.is_adopted)
+    notes.add(
+        Rule::A2,
+        "{s} keeps timestamp {0} from another attempt of this write: a quorum of {1} reported none as high",
+        values);
   else
     notes.add(
         Rule::A1,

@@ -41,7 +41,7 @@ else: Store(op), to write the value back     @ found.write-back A1.write_back "w
 == Store phase / Storing a value
 procedure Store(op):                         @ begin.on
 if op is a write, and not a retry that       @ begin.write A2
-    some server has stored:
+    already has a timestamp:
   # No two writes share a timestamp
   op.ts.number ← op.ts.number + 1            @ stamp.number A2
   op.ts.server ← self                        @ stamp.server A2.server "would have added the server ID"

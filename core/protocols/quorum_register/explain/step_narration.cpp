@@ -34,7 +34,7 @@ when begin.send(timestamp, value) found.count(replies)
 = [{timestamp}] {s} writes back the value {value} with timestamp {timestamp}.
 = [{unsafe}] {s} concludes that the register has never been written.
 = {s} finds that the register has never been written.
-- [found.write+] A server has already stored this write, so {s} finishes it instead of repeating it.
+- [found.write+] Another attempt has given this write a timestamp, so {s} finishes it instead of repeating it.
 | [found.older!] It uses the last reply, although an earlier one had a higher timestamp.
 | [{unsafe}] It goes by the reply that it has kept from phase 1.
 | [{timestamp}] That is the highest timestamp in its read quorum.
