@@ -23,6 +23,18 @@ std::string Ledger::describe_snapshot(LogIndex index) const {
                               : "a snapshot of the state before the first entry";
 }
 
+bool Ledger::is_same_snapshot(const SavedState& one, const SavedState& other) const {
+  return snapshots_.is_same(one, other, [this] {
+    std::vector<ReplayedEntry> history;
+    for (const auto& [index, applied] : applied_) {
+      // A probe also compares the state before an observed entry.
+      if (applied.is_observed && !history.empty()) history.back().is_observed = true;
+      history.push_back({index, entry(applied.entry).bytes, applied.is_observed});
+    }
+    return history;
+  });
+}
+
 std::optional<Finding> Ledger::add(LogIndex index, AppliedEntry applied) {
   // Entries are applied in order, so the ledger has all earlier ones.
   const auto later = applied_.lower_bound(index);

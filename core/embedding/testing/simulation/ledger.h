@@ -11,6 +11,7 @@
 
 #include "node_simulation/workload/failure.h"
 #include "testing/simulation/machine_instance.h"
+#include "testing/simulation/snapshot_comparison.h"
 #include "testing/simulation/state_difference.h"
 
 namespace paxoscope::simulation {
@@ -81,9 +82,9 @@ class Ledger {
   /// Names the snapshot whose last entry is at `index`. A server's log may give it a higher index, because
   /// no-ops and the operator's entries do not reach the state machine.
   [[nodiscard]] std::string describe_snapshot(LogIndex index) const;
-  [[nodiscard]] bool is_same_snapshot(const SavedState& one, const SavedState& other) const {
-    return simulation::is_same_snapshot(application_, one, other);
-  }
+  [[nodiscard]] bool is_same_snapshot(const SavedState& one, const SavedState& other) const;
+  /// See SnapshotComparison.
+  [[nodiscard]] bool has_ignored_order() const { return snapshots_.has_ignored_order(); }
   [[nodiscard]] bool is_same_state(const ObservedState& one, const ObservedState& other) const {
     return one.rows == other.rows && is_same_snapshot(one.snapshot, other.snapshot);
   }
@@ -107,6 +108,7 @@ class Ledger {
   std::map<EntryNumber, LogIndex> indexes_;
   std::set<EntryNumber> refused_;
   uint64_t instances_ = 0;
+  mutable SnapshotComparison snapshots_{application_};
 };
 
 inline constexpr char kDeterminismAdvice[] =

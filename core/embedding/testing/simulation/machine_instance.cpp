@@ -1,7 +1,6 @@
 #include "testing/simulation/machine_instance.h"
 
 #include <algorithm>
-#include <array>
 #include <exception>
 #include <utility>
 
@@ -39,13 +38,6 @@ auto call_user(const char* function, int64_t clock_us, const Call& call) -> decl
   } catch (...) {
     return fail(concat(function, " threw an exception"));
   }
-}
-
-std::array<size_t, 256> count_bytes(const SavedState& state) {
-  std::array<size_t, 256> counts{};
-  for (const std::string& part : state)
-    for (const char byte : part) ++counts[static_cast<unsigned char>(byte)];
-  return counts;
 }
 
 }  // namespace
@@ -129,14 +121,6 @@ std::string MachineInstance::check_invariant() const {
   const Result<std::string> found = call_user(
       "the invariant", clock_.start_us, [&] { return Result<std::string>(machine_->check_invariant()); });
   return found ? *found : found.error().text;
-}
-
-bool is_same_snapshot(const detail::TestedApplication& application, const SavedState& one,
-                      const SavedState& other) {
-  if (one == other) return true;
-  MachineInstance first(application, 0), second(application, 0);
-  if (!first.equals(second).has_value()) return count_bytes(one) == count_bytes(other);
-  return first.restore(one) && second.restore(other) && first.equals(second) == true;
 }
 
 }  // namespace paxoscope::simulation

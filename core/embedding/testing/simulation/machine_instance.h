@@ -1,4 +1,4 @@
-// One instance of the user's state machine, and how two states are compared.
+// One instance of the user's state machine.
 #pragma once
 
 #include <cstdint>
@@ -59,11 +59,5 @@ class MachineInstance {
   std::unique_ptr<detail::TestedMachine> machine_;
   InstanceClock clock_;
 };
-
-/// Returns whether two snapshots stand for the same state. If their bytes differ, it restores both and uses
-/// the user's operator==. Without that, they must have the same bytes in any order, as they do if only the
-/// order of their records differs.
-bool is_same_snapshot(const detail::TestedApplication& application, const SavedState& one,
-                      const SavedState& other);
 
 }  // namespace paxoscope::simulation

@@ -3,33 +3,10 @@
 #include <vector>
 
 #include "base/text.h"
-#include "testing/simulation/hash_order.h"
+#include "testing/simulation/shuffled_instance.h"
 
 namespace paxoscope::simulation {
 namespace {
-
-/// An instance whose unordered containers are shuffled, unless `seed` is 0.
-class OrderedInstance {
- public:
-  OrderedInstance(const detail::TestedApplication& application, uint64_t seed)
-      : shuffles_(seed != 0), random_(seed), instance_(create(application)) {}
-
-  std::string apply(LogIndex index, std::string_view entry) {
-    const ShuffledHashOrder order(shuffles_ ? &random_ : nullptr);
-    return instance_.apply(index, entry).value_or("(apply() failed)");
-  }
-  MachineInstance& instance() { return instance_; }
-
- private:
-  MachineInstance create(const detail::TestedApplication& application) {
-    const ShuffledHashOrder order(shuffles_ ? &random_ : nullptr);
-    return {application, 0};
-  }
-
-  bool shuffles_;
-  Rng random_;
-  MachineInstance instance_;
-};
 
 Finding about_order(const Ledger& ledger, LogIndex index, const AppliedEntry& usual,
                     const AppliedEntry& shuffled) {
@@ -57,10 +34,10 @@ Finding about_order(const Ledger& ledger, LogIndex index, const AppliedEntry& us
 
 std::optional<Finding> probe_hash_order(const detail::TestedApplication& application, Ledger& ledger,
                                         std::span<const EntryNumber> entries) {
-  OrderedInstance usual(application, 0);
+  ShuffledInstance usual(application, 0);
   // The first of these is the control. If that differs too, the order is not the cause.
   constexpr uint64_t kOthers = 5;
-  std::vector<OrderedInstance> others;
+  std::vector<ShuffledInstance> others;
   others.reserve(kOthers);
   while (others.size() < kOthers) others.emplace_back(application, others.size());
 
@@ -70,11 +47,18 @@ std::optional<Finding> probe_hash_order(const detail::TestedApplication& applica
     if (!usual.instance().is_well_formed(bytes).value_or(false)) continue;
     const LogIndex index = ledger.applied().size() + 1;
     AppliedEntry first{.entry = entry, .previous = index - 1, .answer = usual.apply(index, bytes)};
-    if (ledger.add(index, first)) return {};
-    const bool observes = index == next_observed || &entry == &entries.back();
+    std::vector<std::string> answers;
+    answers.reserve(kOthers);
+    for (ShuffledInstance& other : others) answers.push_back(other.apply(index, bytes));
+    // Without an insertion, nothing has been shuffled.
+    const bool observes =
+        (index >= next_observed || &entry == &entries.back()) && others.back().shuffler().insertions != 0;
     if (observes) next_observed = index + 1 + index / 4;
-    for (OrderedInstance& other : others) {
-      AppliedEntry second{.answer = other.apply(index, bytes)};
+    first.is_observed = observes;
+    if (ledger.add(index, first)) return {};
+    for (size_t i = 0; i < kOthers; ++i) {
+      ShuffledInstance& other = others[i];
+      AppliedEntry second{.answer = answers[i]};
       if (!observes && second.answer == first.answer) continue;
       first.state = usual.instance().observe().value_or(ObservedState());
       second.state = other.instance().observe().value_or(ObservedState());
@@ -83,7 +67,7 @@ std::optional<Finding> probe_hash_order(const detail::TestedApplication& applica
       if (second.answer == first.answer && second.state.rows == first.state.rows &&
           (is_equal ? *is_equal : ledger.is_same_snapshot(first.state.snapshot, second.state.snapshot)))
         continue;
-      if (&other == &others.front()) return {};
+      if (i == 0) return {};
       return about_order(ledger, index, first, second);
     }
   }

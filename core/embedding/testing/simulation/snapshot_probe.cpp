@@ -39,8 +39,15 @@ std::optional<Finding> compare_after_restore(Ledger& ledger, LogIndex index, con
     return differs(before, restored.error().text);
   const Result<ObservedState> restored = copy.observe();
   if (!restored) return differs(before, restored.error().text);
-  if (!ledger.is_same_snapshot(restored->snapshot, before.snapshot))
-    return differs(before, "its own snapshot was different");
+  if (!ledger.is_same_snapshot(restored->snapshot, before.snapshot)) {
+    if (!has_same_bytes(restored->snapshot, before.snapshot))
+      return differs(before, "its own snapshot was different");
+    advice =
+        "restore() must read the members in the order in which snapshot() saves them, and keep the order of "
+        "each sequence.";
+    if (!copy.equals(original).has_value()) advice += " If the order does not matter, define operator==.";
+    return differs(before, "its own snapshot had the same bytes in another order");
+  }
   if (restored->rows != before.rows) return differs(before, "its state was different");
   if (const std::string broken = applied.previous != 0 ? copy.check_invariant() : ""; !broken.empty())
     return differs(before, "it violated the invariant: " + broken);

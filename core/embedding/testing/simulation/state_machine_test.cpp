@@ -88,8 +88,8 @@ class SeedTest {
   TestOutcome run_cluster(TestCoverage& coverage) {
     ApplicationRun run = play(case_);
     coverage.add(run.coverage);
-    if (!run.result.failure) return {};
-    if (const auto order = find_order_dependence(run.result.failure->check)) return describe(*order);
+    if (!run.result.failure) return check_hash_order(entries_.size());
+    if (TestOutcome order = rule_out_hash_order(run.result.failure->check); !order) return order;
 
     const auto try_case = [&](const ServerCase& candidate) { return play(candidate).result; };
     const ServerCase smallest =
@@ -104,17 +104,18 @@ class SeedTest {
   }
 
   TestOutcome run_long(TestCoverage& coverage) {
+    size_t played = 0;
     std::optional<DirectFailure> failure =
         direct_.run([&](Ledger& ledger, std::span<const EntryNumber> entries) {
           LongRunResult result = play_long_run(ledger, entries, SnapshotChecks::spaced);
           coverage.long_run_applied = ledger.applied().size();
           coverage.long_run_ended_early = result.ended_early || entries.size() < options_.long_run_entries;
+          coverage.has_ignored_order |= ledger.has_ignored_order();
+          played = ledger.applied().empty() ? 0 : ledger.applied().rbegin()->second.entry + 1;
           return result.finding;
         });
-    if (!failure) return {};
-    if (const auto order = find_order_dependence(failure->finding.check,
-                                                 failure->entries.empty() ? 0 : failure->entries.back() + 1))
-      return describe(*order);
+    if (!failure) return check_hash_order(played);
+    if (TestOutcome order = rule_out_hash_order(failure->finding.check, played); !order) return order;
     DirectFailure smallest =
         direct_.shrink(std::move(*failure), [](Ledger& ledger, std::span<const EntryNumber> entries) {
           return play_long_run(ledger, entries, SnapshotChecks::at_end).finding;
@@ -130,19 +131,23 @@ class SeedTest {
 
   /// A restore changes the order of unordered containers, so that is ruled out before a snapshot is blamed.
   /// Only the first `count` entries are tried, because later ones may make the state very large.
-  std::optional<DirectFailure> find_order_dependence(Check failed, size_t count = SIZE_MAX) {
+  TestOutcome rule_out_hash_order(Check failed, size_t count = SIZE_MAX) {
     if (failed != Check::snapshot) return {};
-    constexpr uint64_t kMinEntries = 500;  // Only a container with three elements can be shuffled.
+    constexpr size_t kMinEntries = 500;  // Only a container with three elements can be shuffled.
     generate(kMinEntries);
+    return check_hash_order(std::max(count, kMinEntries));
+  }
+
+  /// Fails if the result of the first `count` entries depends on the order of unordered containers.
+  [[nodiscard]] TestOutcome check_hash_order(size_t count) const {
     const auto probe = [&](Ledger& ledger, std::span<const EntryNumber> entries) {
-      return probe_hash_order(application_, ledger,
-                              entries.first(std::min(entries.size(), std::max<size_t>(count, kMinEntries))));
+      return probe_hash_order(application_, ledger, entries.first(std::min(entries.size(), count)));
     };
     std::optional<DirectFailure> failure = direct_.run(probe);
     // A rare random choice does not come again at the same index.
     const std::optional<DirectFailure> again = failure ? direct_.run(probe) : std::nullopt;
     if (!again || again->finding.index != failure->finding.index) return {};
-    return direct_.shrink(std::move(*failure), probe);
+    return describe(direct_.shrink(std::move(*failure), probe));
   }
 
   [[nodiscard]] ApplicationRun play(const ServerCase& played,

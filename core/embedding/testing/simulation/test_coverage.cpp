@@ -4,6 +4,7 @@
 
 #include "base/quantity.h"
 #include "base/text.h"
+#include "testing/simulation/hash_order.h"
 #include "testing/simulation/wall_clock.h"
 #include "view/spoken.h"
 
@@ -19,6 +20,7 @@ bool is_clock_simulated() {
 }  // namespace
 
 void TestCoverage::add(const Ledger& ledger) {
+  has_ignored_order |= ledger.has_ignored_order();
   for (const auto& [index, entry] : ledger.applied()) {
     const AppliedEntry& first = ledger.applied().begin()->second;
     add({1, entry.answer != first.answer, entry.state.snapshot != first.state.snapshot,
@@ -31,6 +33,7 @@ void TestCoverage::add(const TestCoverage& other) {
   replies_vary |= other.replies_vary;
   snapshots_vary |= other.snapshots_vary;
   descriptions_vary |= other.descriptions_vary;
+  has_ignored_order |= other.has_ignored_order;
 }
 
 std::string describe_coverage(const TestCoverage& coverage, const detail::TestedApplication& application) {
@@ -57,6 +60,14 @@ std::string describe_coverage(const TestCoverage& coverage, const detail::Tested
     text +=
         "Without operator==, a member that snapshot() omits is found only if a reply, the invariant or "
         "the description depends on it.\n";
+  if (coverage.has_ignored_order)
+    text +=
+        "WARNING: some snapshots had the same bytes in another order, as those of an unordered container do, "
+        "so a bug that only reorders records can pass. Define operator==, or save the records sorted.\n";
+  if (!can_shuffle_hash_order())
+    text +=
+        "Not tested: whether apply() depends on the order of an unordered container. That needs 64-bit Linux "
+        "and the shared libstdc++.\n";
   if (!coverage.entry_has_equality)
     text += "Not tested: a member that the entry's `fields` omits, because the entry has no operator==.\n";
   if (!is_clock_simulated())

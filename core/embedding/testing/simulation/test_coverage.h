@@ -13,6 +13,7 @@ struct TestCoverage {
   bool replies_vary = false;
   bool snapshots_vary = false;
   bool descriptions_vary = false;
+  bool has_ignored_order = false;  ///< See SnapshotComparison.
   bool entry_has_equality = false;
   uint64_t long_run_applied = 0;
   bool long_run_ended_early = false;

@@ -200,7 +200,8 @@ std::string describe_pass(const ErasedSnapshotTest& test, const SnapshotTestOpti
              ": states that were copied, applied twice, decoded and continued, or merged from changes()",
              test.items ? " or from parts" : "", ", over ", options.entries, " entries.\nNot tested: ",
              test.invariant ? "" : "whether apply() computes the right state (no invariant); ",
-             "add_to(); a dependence on the machine, or on a clock that did not tick during a seed.\n");
+             "add_to(); a dependence on the machine, on the order of an unordered container, or on a clock "
+             "that did not tick during a seed.\n");
   if (!test.state.has_equality)
     text +=
         "WARNING: the state has no operator==, so a member that `fields` omits was NOT seen, unless an "
