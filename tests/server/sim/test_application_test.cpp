@@ -39,6 +39,7 @@ enum class Bug : uint8_t {
   none,
   reorders_snapshot,  // This one is harmless.
   stores_seconds,
+  stores_hours,
   answers_with_date,
   compares_deadline,
   expires_by_steady_clock,
@@ -68,6 +69,8 @@ class Bank : public StateMachine<Transfer> {
     balance =
         bug_ == Bug::overdraws ? balance + transfer.amount : std::min(balance + transfer.amount, kLimit);
     if (bug_ == Bug::stores_seconds) stamp_ = static_cast<uint64_t>(std::time(nullptr));
+    if (timespec now{}; bug_ == Bug::stores_hours && std::timespec_get(&now, TIME_UTC) != 0)
+      stamp_ = static_cast<uint64_t>(now.tv_sec / 3'600);
     const auto day = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
     return concat(balance, bug_ == Bug::answers_with_date ? day.time_since_epoch().count() : 0);
   }
@@ -242,6 +245,7 @@ TEST_SUITE("test_state_machine") {
     const Expected cases[] = {
 #ifdef __linux__
         {Bug::stores_seconds, "agreement", "have different states after"},
+        {Bug::stores_hours, "agreement", "have different states after"},
         {Bug::answers_with_date, "agreement", "answered"},
         {Bug::compares_deadline, "agreement", "“too late”"},
         {Bug::expires_by_steady_clock, "agreement", "“expired”"},

@@ -48,6 +48,7 @@ namespace paxoscope::simulation {
 int read_clock(clockid_t clock, timespec* now) __asm__("clock_gettime");
 int read_time_of_day(timeval* now, struct timezone* zone) __asm__("gettimeofday");
 time_t read_seconds(time_t* seconds) __asm__("time");
+int read_timespec(timespec* now, int base) __asm__("timespec_get");
 #pragma GCC visibility pop
 
 namespace {
@@ -92,6 +93,11 @@ time_t read_seconds(time_t* seconds) {
   read_clock(CLOCK_REALTIME, &precise);
   if (seconds != nullptr) *seconds = precise.tv_sec;
   return precise.tv_sec;
+}
+
+// The C library's own would not call clock_gettime() through its symbol.
+int read_timespec(timespec* now, int base) {
+  return base == TIME_UTC && read_clock(CLOCK_REALTIME, now) == 0 ? base : 0;
 }
 
 }  // namespace paxoscope::simulation

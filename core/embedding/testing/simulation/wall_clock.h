@@ -6,8 +6,8 @@
 
 namespace paxoscope::simulation {
 
-/// While it exists, time(), gettimeofday(), clock_gettime() and std::chrono::system_clock give this thread
-/// the time `unix_us`. That works on 64-bit Linux, and has no effect elsewhere.
+/// While it exists, time(), gettimeofday(), timespec_get(), clock_gettime() and std::chrono::system_clock
+/// give this thread the time `unix_us`. That works on 64-bit Linux, and has no effect elsewhere.
 ///
 /// The clock is stopped, so that a call is repeatable. For code that waits, it runs at the real clock's rate:
 /// from a timed wait on, or once the code has been reading it for 10 ms.
