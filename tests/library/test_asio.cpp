@@ -17,6 +17,7 @@
 
 #include "node/asio_adapter.h"
 #include "tests/library/driver_network.h"
+#include "tests/library/stalled_driver.h"
 
 namespace test_library::asio_test {
 
@@ -52,6 +53,12 @@ TEST_SUITE("library") {
     CHECK(race(context, future, 100ms) == 0);
     network.start(2, Log::start);
     CHECK(race(context, future, 1h) == 1);
+  }
+
+  TEST_CASE("a future's deadline ends an Asio wait while the disk stalls") {
+    ::asio::io_context context;
+    StalledDriver driver;
+    CHECK(race(context, driver.log().append({"a", 1}).within(10ms), 1h) == 0);
   }
 
   TEST_CASE("Asio's cancellations race with completions") {

@@ -8,6 +8,7 @@
 
 #include "tests/library/awaiting.h"
 #include "tests/library/driver_network.h"
+#include "tests/library/stalled_driver.h"
 
 namespace test_library::deadlines {
 
@@ -50,6 +51,26 @@ TEST_SUITE("library") {
     network.start(2, Log::start);
     CHECK(future.wait().index == 1);
     CHECK(future.until(began, source.get_token()).wait().state == FutureState::resolved);
+  }
+
+  TEST_CASE(
+      "a limit ends a wait while the disk stalls, and a coroutine then resumes on the driver's thread") {
+    StalledDriver driver;
+    const AppendFuture future = driver.log().append({"a", 1});
+    std::stop_source source;
+    const AppendFuture stoppable = future.until(source.get_token());
+    auto resumed = awaited(stoppable);
+    const std::vector<AppendFuture> limited = {stoppable, stoppable.within(1h), future.within(10ms),
+                                               future.within(10ms).within(1h)};
+    source.request_stop();
+    for (const AppendFuture& one : limited) CHECK(one.wait_for(test::kBound).state == FutureState::unknown);
+    CHECK(resumed.wait_for(0ms) == std::future_status::timeout);
+
+    driver.resume();
+    const auto ended = resumed.get();
+    CHECK(ended.result.state == FutureState::unknown);
+    CHECK(ended.thread == driver.thread());
+    CHECK(future.wait_for(std::chrono::milliseconds::max()).state == FutureState::resolved);
   }
 
   TEST_CASE("deadlines, stops and completions race, and each wait ends exactly once") {

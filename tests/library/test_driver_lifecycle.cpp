@@ -54,19 +54,11 @@ Log::StorageType four_entries() {
 /// Runs jobs in order on a thread of its own.
 class DiskThread {
  public:
-  ~DiskThread() { queue_.close(); }
-  void run(JobQueue::Job job) { queue_.push(std::move(job)); }
+  void run(JobQueue::Job job) { queue_->push(std::move(job)); }
 
  private:
-  void work() {
-    for (JobQueue::Batch batch; !batch.last;) {
-      batch = queue_.take(std::chrono::steady_clock::now() + 1s);
-      for (const JobQueue::Job& job : batch.jobs) job();
-    }
-  }
-
-  JobQueue queue_;
-  std::future<void> worker_ = std::async(std::launch::async, [this]() noexcept { work(); });
+  std::shared_ptr<JobQueue> queue_ = std::make_shared<JobQueue>();
+  JobThread thread_{queue_};
 };
 
 }  // namespace

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <algorithm>
-#include <atomic>
 #include <chrono>
 #include <functional>
 #include <memory>
@@ -57,12 +56,13 @@ class AppendFuture : public Awaitable<AppendResult> {
   /// Like wait(), but returns `pending` after `timeout`. The entry remains proposed.
   AppendResult wait_for(std::chrono::milliseconds timeout) const {
     std::unique_lock lock(shared().mutex);
-    shared().completed.wait_for(lock, timeout, [&] { return may_return(); });
+    shared().completed.wait_until(lock, after(timeout), [&] { return may_return(); });
     return shared().result.value_or(AppendResult{});
   }
 
   /// Returns a future with the same outcome, or with `unknown` if `deadline` comes first. The request goes
-  /// on, so this future still gives its real outcome.
+  /// on, so this future still gives its real outcome. The deadline ends wait() even while a callback blocks
+  /// the driver's thread; then() and co_await continue on that thread once it is free.
   [[nodiscard]] AppendFuture until(JobQueue::Clock::time_point deadline) const {
     return limited(deadline, [](const std::function<void()>&) { return nullptr; });
   }
@@ -90,20 +90,15 @@ class AppendFuture : public Awaitable<AppendResult> {
 
   /// What can end a limited wait. It lasts until the request has completed.
   struct Limits {
-    std::shared_ptr<JobQueue> queue;
+    std::shared_ptr<JobQueue> deadlines;
     JobQueue::Timer timer;
     std::shared_ptr<void> stop_callback;
-    std::function<void(const AppendResult&)> complete;
-    std::atomic<bool> has_ended = false;
 
-    ~Limits() { queue->cancel(timer); }
-    void end(const AppendResult& result) {
-      if (!has_ended.exchange(true)) complete(result);
-    }
+    ~Limits() { deadlines->cancel(timer); }
   };
 
-  AppendFuture(std::thread::id driver, std::shared_ptr<JobQueue> queue)
-      : driver_(driver), queue_(std::move(queue)) {}
+  AppendFuture(std::thread::id driver, std::shared_ptr<JobQueue> queue, std::shared_ptr<JobQueue> deadlines)
+      : driver_(driver), queue_(std::move(queue)), deadlines_(std::move(deadlines)) {}
 
   static JobQueue::Clock::time_point after(std::chrono::milliseconds timeout) {
     constexpr std::chrono::milliseconds kCentury = std::chrono::years(100);  // More would overflow the clock.
@@ -114,20 +109,25 @@ class AppendFuture : public Awaitable<AppendResult> {
   template <class OnStop>
   [[nodiscard]] AppendFuture limited(JobQueue::Clock::time_point deadline, const OnStop& on_stop) const {
     if (const std::scoped_lock lock(shared().mutex); shared().result) return *this;
-    AppendFuture future(driver_, queue_);
-    const auto limits = std::make_shared<Limits>();
-    limits->queue = queue_;
-    limits->complete = [future](const AppendResult& result) { future.complete(result); };
-    // Giving up is a job, so that a coroutine resumes on the driver's thread however its wait ends.
-    const auto give_up = [waiting = std::weak_ptr(limits)](const char* why) {
-      return [waiting, why] {
-        if (const auto own = waiting.lock()) own->end(unknown_outcome({}, why));
+    AppendFuture future(driver_, queue_, deadlines_);
+    // Callbacks and coroutines continue on the driver's thread however the wait ends. If the queue is closed,
+    // they do so when the stopping driver completes the request.
+    const auto give_up = [&future](const char* why) {
+      return [future, why] {
+        if (future.publish(unknown_outcome({}, why)))
+          future.queue_->push([future] { future.run_continuations(); });
       };
     };
-    limits->timer = queue_->push_at(deadline, give_up("the deadline has passed"));
-    limits->stop_callback =
-        on_stop([queue = queue_, job = give_up("a stop was requested")] { queue->push(job); });
-    then([limits](const AppendResult& result) { limits->end(result); });
+    const auto limits = std::make_shared<Limits>();
+    limits->deadlines = deadlines_;
+    limits->timer = deadlines_->push_at(deadline, give_up("the deadline has passed"));
+    limits->stop_callback = on_stop(give_up("a stop was requested"));
+    // This future may be limited too, and then gets its result before the driver's thread is free.
+    observe([future](const AppendResult& result) { future.publish(result); });
+    then([future, limits](const AppendResult& result) {
+      future.publish(result);  // Another thread may not have reached the observer yet.
+      future.run_continuations();
+    });
     return future;
   }
 
@@ -137,7 +137,8 @@ class AppendFuture : public Awaitable<AppendResult> {
   }
 
   std::thread::id driver_;
-  std::shared_ptr<JobQueue> queue_;
+  std::shared_ptr<JobQueue> queue_;      ///< The driver's thread runs its jobs.
+  std::shared_ptr<JobQueue> deadlines_;  ///< Another thread runs its jobs, so no callback can delay them.
 };
 
 }  // namespace paxoscope::omnipaxos

@@ -287,7 +287,7 @@ class Driver {
   /// Returns a new future, and passes it to `propose` on the driver's thread.
   template <class Propose>
   AppendFuture enqueue(Propose propose) {
-    AppendFuture future(thread_id_, queue_);
+    AppendFuture future(thread_id_, queue_, deadlines_);
     const bool queued = queue_->push([this, future, propose = std::move(propose)] {
       first_delivery_ = {};
       propose(future);
@@ -355,6 +355,7 @@ class Driver {
 
   void run() {
     constructed_.wait();
+    const JobThread deadline_thread(deadlines_);
     Clock::time_point last = Clock::now();
     while (!stopped_) {
       async_.pump();
@@ -471,6 +472,7 @@ class Driver {
   Result<void> delivery_;  ///< The last result of Paxos::check_delivery().
   bool stopped_ = false;
   std::shared_ptr<JobQueue> queue_ = std::make_shared<JobQueue>();
+  std::shared_ptr<JobQueue> deadlines_ = std::make_shared<JobQueue>();  ///< The timers of limited futures.
   std::latch constructed_{1};
   std::once_flag joined_;
   std::thread thread_;

@@ -7,7 +7,9 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <mutex>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -73,6 +75,31 @@ class JobQueue {
   std::map<Timer, Job> timers_;
   uint64_t timer_count_ = 0;
   bool closed_ = false;
+};
+
+/// Runs a queue's jobs on a thread of its own. Its destructor closes the queue and waits for that thread.
+class JobThread {
+ public:
+  explicit JobThread(std::shared_ptr<JobQueue> queue)
+      : queue_(std::move(queue)), thread_([this] { run(); }) {}
+  JobThread(const JobThread&) = delete;
+  JobThread& operator=(const JobThread&) = delete;
+  ~JobThread() {
+    queue_->close();
+    thread_.join();
+  }
+
+ private:
+  void run() {
+    for (bool is_last = false; !is_last;) {
+      const JobQueue::Batch batch = queue_->take(JobQueue::Clock::now() + std::chrono::hours(1));
+      for (const JobQueue::Job& job : batch.jobs) job();
+      is_last = batch.last;
+    }
+  }
+
+  std::shared_ptr<JobQueue> queue_;
+  std::thread thread_;
 };
 
 }  // namespace paxoscope

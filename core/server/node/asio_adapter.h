@@ -81,6 +81,27 @@ class Operation {
   std::optional<std::pair<Executor, Handler>> waiting_;
 };
 
+/// Starts the operation of async_result_of().
+class Initiation {
+ public:
+  template <class Handler, class Value>
+  void operator()(Handler handler, const Awaitable<Value>& future) const {
+#ifdef PAXOSCOPE_ASIO_CANCELS
+    using Cancellation = net::cancellation_type;
+    auto slot = net::get_associated_cancellation_slot(handler);
+#endif
+    const auto operation = std::make_shared<Operation<Value, Handler>>(std::move(handler));
+#ifdef PAXOSCOPE_ASIO_CANCELS
+    if (slot.is_connected())
+      slot.assign([operation](Cancellation type) {
+        if ((type & (Cancellation::terminal | Cancellation::partial)) != Cancellation::none)
+          operation->complete(unknown_outcome(std::type_identity<Value>(), "the wait was cancelled"));
+      });
+#endif
+    future.observe([operation](const Value& result) { operation->complete(result); });
+  }
+};
+
 }  // namespace detail::asio_adapter
 
 /// Returns an Asio operation that completes with the future's result, on the executor of whoever waits for
@@ -89,24 +110,8 @@ class Operation {
 template <class Value, class Token>
 auto async_result_of(Awaitable<Value> future, Token&& token) {
   namespace asio_adapter = detail::asio_adapter;
-  const auto start = [](auto handler, const Awaitable<Value>& started) {
-#ifdef PAXOSCOPE_ASIO_CANCELS
-    using Cancellation = asio_adapter::net::cancellation_type;
-    auto slot = asio_adapter::net::get_associated_cancellation_slot(handler);
-#endif
-    const auto operation =
-        std::make_shared<asio_adapter::Operation<Value, decltype(handler)>>(std::move(handler));
-#ifdef PAXOSCOPE_ASIO_CANCELS
-    using asio_adapter::unknown_outcome;
-    if (slot.is_connected())
-      slot.assign([operation](Cancellation type) {
-        if ((type & (Cancellation::terminal | Cancellation::partial)) != Cancellation::none)
-          operation->complete(unknown_outcome(std::type_identity<Value>(), "the wait was cancelled"));
-      });
-#endif
-    started.then([operation](const Value& result) { operation->complete(result); });
-  };
-  return asio_adapter::net::async_initiate<Token, void(Value)>(start, token, std::move(future));
+  return asio_adapter::net::async_initiate<Token, void(Value)>(asio_adapter::Initiation(), token,
+                                                               std::move(future));
 }
 
 template <class Future, class Token>

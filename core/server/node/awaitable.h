@@ -14,6 +14,10 @@
 
 namespace paxoscope {
 
+namespace detail::asio_adapter {
+class Initiation;
+}
+
 /// A handle to the result of a request that has already started. Any thread may use it. Copies refer to the
 /// same result, and may outlive the driver or node whose thread completes it.
 template <class Value>
@@ -24,15 +28,7 @@ class Awaitable {
   using Callback = std::function<void(const Value&)>;
 
   /// Calls `callback` once: on the completing thread, or at once if the result is already there.
-  void then(Callback callback) const {
-    std::unique_lock lock(shared_->mutex);
-    if (!shared_->result) {
-      shared_->callbacks.push_back(std::move(callback));
-      return;
-    }
-    lock.unlock();
-    callback(*shared_->result);
-  }
+  void then(Callback callback) const { call_with_result(std::move(callback), shared_->callbacks); }
 
   /// Gives the result. The coroutine continues at once if the result is already there, and otherwise on the
   /// completing thread, after the callbacks and under their rules.
@@ -51,6 +47,7 @@ class Awaitable {
     std::mutex mutex;
     std::condition_variable completed;
     std::optional<Value> result;  ///< Immutable once it is set.
+    std::vector<Callback> observers;
     std::vector<Callback> callbacks;
     std::vector<std::coroutine_handle<>> coroutines;  ///< Suspended, in the order of their arrival.
   };
@@ -61,13 +58,34 @@ class Awaitable {
 
   /// Must be called exactly once.
   void complete(Value result) const {
+    const bool is_first = publish(std::move(result));
+    PAXO_ASSERT(is_first);
+    run_continuations();
+  }
+
+  /// Like then(), but `observer` runs on whichever thread publishes the result, so it must not run the
+  /// application's code.
+  void observe(Callback observer) const { call_with_result(std::move(observer), shared_->observers); }
+
+  /// The first half of complete(), which any thread may call: it sets the result, and wakes the threads that
+  /// wait for it. Returns false, and does nothing, if there is a result already.
+  bool publish(Value result) const {
     std::unique_lock lock(shared_->mutex);
-    PAXO_ASSERT(!shared_->result);
+    if (shared_->result) return false;
     const Value& stored = shared_->result.emplace(std::move(result));
-    const std::vector<Callback> callbacks = std::exchange(shared_->callbacks, {});
+    const std::vector<Callback> observers = std::exchange(shared_->observers, {});
     lock.unlock();
     shared_->completed.notify_all();
-    for (const Callback& callback : callbacks) callback(stored);
+    for (const Callback& observer : observers) observer(stored);
+    return true;
+  }
+
+  /// The second half: it runs the callbacks and coroutines that are still waiting. Requires a result.
+  void run_continuations() const {
+    std::unique_lock lock(shared_->mutex);
+    const std::vector<Callback> callbacks = std::exchange(shared_->callbacks, {});
+    lock.unlock();
+    for (const Callback& callback : callbacks) callback(*shared_->result);
     // They are taken one at a time, because each one may destroy the others.
     while (const std::coroutine_handle<> coroutine = take_coroutine()) coroutine.resume();
   }
@@ -75,6 +93,7 @@ class Awaitable {
  private:
   template <class>
   friend class Node;
+  friend class detail::asio_adapter::Initiation;
 
   /// It lives in the coroutine's frame, so a coroutine that is destroyed while it waits is not resumed.
   class Awaiter {
@@ -104,6 +123,17 @@ class Awaitable {
     std::shared_ptr<SharedState> shared_;
     std::coroutine_handle<> suspended_;
   };
+
+  /// Calls `callback` at once if there is a result, and otherwise adds it to `waiting`.
+  void call_with_result(Callback callback, std::vector<Callback>& waiting) const {
+    std::unique_lock lock(shared_->mutex);
+    if (!shared_->result) {
+      waiting.push_back(std::move(callback));
+      return;
+    }
+    lock.unlock();
+    callback(*shared_->result);
+  }
 
   /// Returns null if no coroutine waits.
   [[nodiscard]] std::coroutine_handle<> take_coroutine() const {
