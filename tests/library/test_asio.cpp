@@ -14,6 +14,13 @@
 #include <asio/io_context.hpp>
 #include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
+#if __has_include(<asio/cancel_after.hpp>)
+#include <asio/as_tuple.hpp>
+#include <asio/bind_executor.hpp>
+#include <asio/cancel_after.hpp>
+#include <asio/cancel_at.hpp>
+#include <asio/use_future.hpp>
+#endif
 
 #include "node/asio_adapter.h"
 #include "tests/library/driver_network.h"
@@ -73,6 +80,41 @@ TEST_SUITE("library") {
       CHECK(future.wait().index == index);
     }
   }
+
+#if __has_include(<asio/cancel_after.hpp>)
+  ::asio::awaitable<void> await_with_timeouts(AppendFuture future, StalledDriver * driver) {
+    AppendResult result = co_await async_result_of(future, ::asio::cancel_after(1ms, ::asio::use_awaitable));
+    CHECK(result.state == omnipaxos::FutureState::unknown);
+    result = co_await async_result_of(future, ::asio::cancel_at(std::chrono::steady_clock::now()));
+    CHECK(result.state == omnipaxos::FutureState::unknown);
+    driver->resume();
+    std::tie(result) =
+        co_await async_result_of(future, ::asio::as_tuple(::asio::cancel_after(1h, ::asio::use_awaitable)));
+    CHECK(result.index == 1);
+  }
+
+  TEST_CASE("Asio's own timeouts end a wait, unless the result comes first") {
+    ::asio::io_context context;
+    StalledDriver driver;
+    const AppendFuture future = driver.log().append({"a", 1});
+    ::asio::co_spawn(context, await_with_timeouts(future, &driver), ::asio::detached);
+    context.run_for(test::kBound);
+    CHECK(context.stopped());
+    CHECK(async_result_of(future, ::asio::cancel_after(1h, ::asio::use_future)).get().index == 1);
+  }
+
+  TEST_CASE("the timer of Asio's timeout ends with the handler's io_context") {
+    const auto captured = std::make_shared<int>();
+    {
+      ::asio::io_context context;
+      DriverNetwork<Log> network;
+      const AppendFuture future = network.start(1, Log::start).append({"a", 1});
+      async_result_of(future, ::asio::cancel_after(
+                                  1h, ::asio::bind_executor(context, [captured](const AppendResult&) {})));
+    }
+    CHECK(captured.use_count() == 1);
+  }
+#endif
 }
 
 }  // namespace test_library::asio_test

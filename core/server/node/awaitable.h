@@ -15,6 +15,7 @@
 namespace paxoscope {
 
 namespace detail::asio_adapter {
+template <class Executor>
 class Initiation;
 }
 
@@ -93,6 +94,7 @@ class Awaitable {
  private:
   template <class>
   friend class Node;
+  template <class>
   friend class detail::asio_adapter::Initiation;
 
   /// It lives in the coroutine's frame, so a coroutine that is destroyed while it waits is not resumed.
