@@ -63,6 +63,21 @@ TEST_SUITE("library") {
     (void)log.stop();
     CHECK(log.take_over().wait().state == FutureState::refused);
   }
+
+  TEST_CASE("a takeover waits for the round of heartbeats that shows its quorum") {
+    DriverNetwork<Log> network;
+    // The timeout gives the takeover far more time than the other servers need to start.
+    Log& log = network.add(
+        1, Log::start(network.config_of(1), {}, std::chrono::seconds(1), {.send = network.sender()}).value());
+    std::promise<omnipaxos::AppendFuture> takeover;
+    REQUIRE(log.post([&](Log::Replica& replica) {
+      replica.tick(3 * replica.config().election_ticks);
+      takeover.set_value(log.take_over());
+    }));
+    const omnipaxos::AppendFuture future = takeover.get_future().get();
+    for (const ServerId id : {2U, 3U}) network.start(id, Log::start);
+    CHECK(future.wait().state == FutureState::resolved);
+  }
 }
 
 }  // namespace test_library::subscriptions

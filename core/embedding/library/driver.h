@@ -7,6 +7,7 @@
 #include <functional>
 #include <future>
 #include <latch>
+#include <list>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -123,16 +124,11 @@ class Driver {
     return reconfigure_with_options(new_cluster, first_leader, options);
   }
 
-  /// Tries to make this server the leader. The future resolves once it leads. It is cancelled if the server
-  /// cannot start a takeover, and unknown if that does not succeed in the time of a reconfiguration's probes.
+  /// Tries to make this server the leader. The future resolves once it leads. After the time of a
+  /// reconfiguration's probes, it is cancelled if the server has not reached a quorum, and otherwise unknown.
   AppendFuture take_over() {
     return enqueue([this](const AppendFuture& future) {
-      if (stopped_) return track(future, fail("this server has stopped"), false);
-      const Result<void> started = async_.server().take_over();
-      if (!started)
-        return track(future, fail(started.error().text),
-                     elects_ && (is_busy() || async_.server().instance() != nullptr));
-      takeovers_.emplace_back(future, Clock::now() + probe_time_);
+      takeovers_.push_back({future, Clock::now() + probe_time_});
     });
   }
 
@@ -221,6 +217,13 @@ class Driver {
     AppendFuture future;
     StopSign stop;
     Clock::time_point deadline = {};  ///< It is refused if a quorum of its members has not answered by then.
+  };
+
+  /// A call of take_over() whose future is pending.
+  struct Takeover {
+    AppendFuture future;
+    Clock::time_point deadline = {};
+    bool has_started = false;  ///< The replica has raised its ballot, or was leading already.
   };
 
   static Result<std::unique_ptr<Driver>> launch(const Config& config, bool member, StorageType&& given,
@@ -334,16 +337,27 @@ class Driver {
     reconfiguration_.reset();
   }
 
-  void settle_takeovers() {
-    std::erase_if(takeovers_, [this](const auto& takeover) {
-      const Replica& replica = async_.server();
-      const bool leads = replica.is_leader() && replica.leader().ballot.server == replica.config().pid;
-      if (!leads && !stopped_ && Clock::now() < takeover.second) return false;
-      completed_.push_back({takeover.first,
-                            {.state = leads ? FutureState::resolved : FutureState::unknown,
-                             .refusal = leads ? "" : "this server does not lead yet"}});
-      return true;
-    });
+  /// Starts or settles a takeover, and returns whether it has ended. A member keeps trying to start it,
+  /// because only a whole round of heartbeats shows that it reaches a quorum.
+  bool advance(Takeover& takeover) {
+    Replica& replica = async_.server();
+    const bool may_wait = !stopped_ && Clock::now() < takeover.deadline;
+    if (!takeover.has_started) {
+      if (const Result<void> started = stopped_ ? fail("this server has stopped") : replica.take_over();
+          !started) {
+        const bool is_in_election = elects_ && replica.instance() != nullptr;
+        if (is_in_election && may_wait) return false;
+        track(takeover.future, fail(started.error().text), is_in_election || (elects_ && is_busy()));
+        return true;
+      }
+      takeover.has_started = true;
+    }
+    const bool leads = replica.is_leader() && replica.leader().ballot.server == replica.config().pid;
+    if (!leads && may_wait) return false;
+    completed_.push_back({takeover.future,
+                          {.state = leads ? FutureState::resolved : FutureState::unknown,
+                           .refusal = leads ? "" : "this server does not lead yet"}});
+    return true;
   }
 
   /// Returns whether the replica has too many pending proposals, or has yet to join a configuration.
@@ -370,7 +384,7 @@ class Driver {
       if (stopped_) async_.stop();
       for (const JobQueue::Job& job : batch.jobs) job();
       try_reconfiguration();
-      settle_takeovers();
+      takeovers_.remove_if([this](Takeover& takeover) { return advance(takeover); });
       // At most one timer period passes at a time. After a pause, a burst of heartbeat rounds without time
       // for replies would look like a lost quorum.
       const auto elapsed = std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - last);
@@ -459,7 +473,7 @@ class Driver {
   bool elects_;  ///< False with an external election.
   detail::Subscribers<T> subscribers_;
   std::vector<Completion> completed_;
-  std::vector<std::pair<AppendFuture, Clock::time_point>> takeovers_;  ///< Each has its deadline.
+  std::list<Takeover> takeovers_;
   Async<Replica> async_;
   uint64_t write_in_flight_ = 0;  ///< The number of the write that the host is persisting, or 0.
   WritePosition written_;
