@@ -182,6 +182,13 @@ TEST_SUITE("library") {
     CHECK(from_bytes<Log::StorageType>(disk).value().log.length() == 5);
   }
 
+  TEST_CASE("a member with a new storage does not skip the entries that another log had") {
+    const auto log = Log::start(omnipaxos::Config::with(1, 1, {}).value(), {}, 20ms,
+                                {.send = [](ServerId, const std::string&) {}, .resume_after = 3});
+    REQUIRE_FALSE(log);
+    CHECK(log.error().text.starts_with("resume_after is 3, but the storage is new"));
+  }
+
   TEST_CASE("a restarted driver resumes after the index that the application has applied") {
     std::string applied;
     const auto resume = [](Log::Replica& replica) { replica.resume_after(3); };

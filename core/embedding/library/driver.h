@@ -234,6 +234,11 @@ class Driver {
     if (!callbacks.send) return fail("the driver needs a send callback");
     if (callbacks.write && callbacks.write_changes)
       return fail("set either the write callback or the write_changes callback, not both");
+    if (member && callbacks.resume_after.value_or(0) != 0 && given.state.values().incarnation == 0)
+      return fail(
+          concat("resume_after is ", *callbacks.resume_after,
+                 ", but the storage is new, so the first entries would never be delivered; start this "
+                 "server from its own storage, or start a new cluster with an empty state"));
     const bool persists = callbacks.write || callbacks.write_changes;
     // The temporary ends here, so nothing in this thread still shares memory with a custom log.
     StorageType storage = deep_copy(StorageType(std::move(given)));
