@@ -2,10 +2,11 @@
 # README.md describes the groups. The page has no use for files, sockets or the fuzzer.
 paxoscope_glob(sources GLOB_RECURSE foundations/*.cpp protocols/*.cpp simulator/*.cpp embedding/library/*.cpp)
 list(FILTER sources EXCLUDE REGEX "${PAXOSCOPE_ROOT_REGEX}/core/simulator/history/readers/")
-# Paxos and Driver write files with these parts of the server, so they are built here instead.
-set(file_writers configuration/file_logger.cpp live/private_trace.cpp live/trace_file.cpp platform/output_file.cpp)
-list(TRANSFORM file_writers PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/server/node/)
-list(APPEND sources ${file_writers})
+# The OmniPaxos library writes files and keeps sessions with these parts of the server, so they are built here instead.
+set(shared_server_sources configuration/file_logger.cpp host/state/session_table.cpp live/private_trace.cpp live/trace_file.cpp
+                          platform/output_file.cpp)
+list(TRANSFORM shared_server_sources PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/server/node/)
+list(APPEND sources ${shared_server_sources})
 if(EMSCRIPTEN)
   list(FILTER sources EXCLUDE REGEX "${PAXOSCOPE_ROOT_REGEX}/core/(simulator/fuzzing|simulator/swarm|server|embedding)/")
 endif()
@@ -41,7 +42,7 @@ elseif(EMSCRIPTEN)
 else()
   paxoscope_join(sources core_simulator simulator/check simulator/explore simulator/history simulator/swarm simulator/world)
   paxoscope_join(sources core_library_trace embedding/library/replica_trace.cpp)  # Only a program that traces links it.
-  paxoscope_join(sources core_library embedding/library ${file_writers})
+  paxoscope_join(sources core_library embedding/library ${shared_server_sources})
   paxoscope_join(sources core_trace_writer simulator/trace)
   paxoscope_join(sources core_foundations foundations)
   paxoscope_join(sources core_other_protocols ${small_protocols})

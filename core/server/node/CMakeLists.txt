@@ -8,7 +8,7 @@ find_library(BOOST_REGEX_LIBRARY boost_regex)
 paxoscope_find_headers(header_boost boost Boost Boost::headers)
 option(PAXOSCOPE_HOCON "Read HOCON configuration files if cpp-hocon is found; TOML is always read" ON)
 paxoscope_glob(configuration_sources GLOB configuration/*.cpp)
-list(REMOVE_ITEM configuration_sources ${file_writers})  # paxoscope_core has these.
+list(REMOVE_ITEM configuration_sources ${shared_server_sources})  # paxoscope_core has these.
 if(PAXOSCOPE_HOCON AND HOCON_DIR AND HOCON_LIBRARY AND LEATHERMAN_DIR AND BOOST_REGEX_LIBRARY AND TARGET header_boost)
   paxoscope_join(configuration_sources node_configuration)
   paxoscope_library(paxoscope_native ${configuration_sources})
@@ -29,7 +29,7 @@ target_link_libraries(paxoscope_native PUBLIC paxoscope_core)
 
 paxoscope_glob(sources GLOB_RECURSE *.cpp)
 list(FILTER sources EXCLUDE REGEX "${PAXOSCOPE_ROOT_REGEX}/core/server/node/configuration/")
-list(REMOVE_ITEM sources ${file_writers})
+list(REMOVE_ITEM sources ${shared_server_sources})
 
 # The web server of `paxoscope open`, which needs no OpenSSL. Its objects are also part of paxoscope_node, which uses them.
 find_package(Threads QUIET)

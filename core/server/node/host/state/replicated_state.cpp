@@ -76,28 +76,20 @@ Result<std::string> ReplicatedState::apply_to_machine(std::string_view command) 
 Result<std::string> ReplicatedState::apply_in_session(std::string_view content) {
   CommandId id;
   std::string_view command;
-  const SequenceCheck check = decode_exactly(content, id, command) ? sessions_.check(id.session, id.sequence)
-                                                                   : SequenceCheck::no_session;
-  if (check == SequenceCheck::no_session) {
+  if (!decode_exactly(content, id, command)) id = {};  // No session has the ID 0.
+  const Result<SessionTable::Outcome> outcome =
+      sessions_.apply_once(id.session, id.sequence, [&] { return apply_to_machine(command); });
+  if (!outcome) return tl::unexpected<Error>(outcome.error());
+  if (outcome->check == SequenceCheck::no_session) {
     paths_.count(HostPath::session_unknown);
-    return kSessionExpired + concat("session ", id.session, " has expired or does not exist; open a new one");
+    return kSessionExpired + outcome->text;
   }
-  const SessionTable::Session& session = *sessions_.find(id.session);
-  PAXO_ASSERT(session.id == id.session);
-  if (check == SequenceCheck::stale) {
+  if (outcome->check == SequenceCheck::stale) {
     paths_.count(HostPath::session_stale);
-    return kSequenceStale + concat("sequence number ", id.sequence,
-                                   " is stale: the session has already applied number ", session.sequence);
+    return kSequenceStale + outcome->text;
   }
-  // Exactly once: only a higher number reaches the state machine, and only the same one gets the old reply.
-  PAXO_ASSERT(check == SequenceCheck::repeat ? id.sequence == session.sequence
-                                             : id.sequence > session.sequence);
-  if (check == SequenceCheck::repeat) paths_.count(HostPath::session_duplicate);
-  Result<std::string> reply =
-      check == SequenceCheck::repeat ? Result<std::string>(session.reply) : apply_to_machine(command);
-  if (!reply) return reply;
-  sessions_.put({id.session, id.sequence, *reply});
-  return kSessionReply + *reply;
+  if (outcome->check == SequenceCheck::repeat) paths_.count(HostPath::session_duplicate);
+  return kSessionReply + outcome->text;
 }
 
 /// Returns an empty string, or why the part is refused.

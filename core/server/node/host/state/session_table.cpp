@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "base/assert.h"
+#include "base/text.h"
 #include "replica/codec.h"
 
 namespace paxoscope::native {
@@ -27,6 +28,7 @@ class SessionParts final : public Parts {
     offset_ += piece.size();
     return (offset_ == table_.size() ? kLastTablePart : kMoreTableParts) + piece;
   }
+  bool broke_off() const override { return machine_->broke_off(); }
 
  private:
   std::string table_;
@@ -47,6 +49,25 @@ void SessionTable::put(Session session) {
   rows_->put(id, std::move(session));
   rows_->expire({kMaxSessions, kMaxReplyBytes}, [](const Session&) { return false; });
   PAXO_ASSERT(find(id) != nullptr);
+}
+
+Result<SessionTable::Outcome> SessionTable::apply_once(
+    uint64_t id, uint64_t sequence, const std::function<Result<std::string>()>& apply_command) {
+  const SequenceCheck found = check(id, sequence);
+  if (found == SequenceCheck::no_session)
+    return Outcome{found, concat("session ", id, " has expired or does not exist; open a new one")};
+  const Session& session = *find(id);
+  PAXO_ASSERT(session.id == id);
+  if (found == SequenceCheck::stale)
+    return Outcome{found, concat("sequence number ", sequence,
+                                 " is stale: the session has already applied number ", session.sequence)};
+  // Exactly once: only a higher number reaches the state machine, and only the same one gets the old reply.
+  PAXO_ASSERT(found == SequenceCheck::repeat ? sequence == session.sequence : sequence > session.sequence);
+  Result<std::string> reply =
+      found == SequenceCheck::repeat ? Result<std::string>(session.reply) : apply_command();
+  if (!reply) return tl::unexpected<Error>(reply.error());
+  put({id, sequence, *reply});
+  return Outcome{found, std::move(*reply)};
 }
 
 std::vector<SessionTable::Session> SessionTable::sessions() const {

@@ -1,11 +1,14 @@
-// The sessions that `Node` keeps for any state machine: their limits and their part of a snapshot.
+// The sessions that `Node` and `MachineDriver` keep for any state machine: their rules, their limits and
+// their part of a snapshot.
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
 
+#include "base/result.h"
 #include "node/storage.h"
 #include "node/store/session_rows.h"
 
@@ -27,6 +30,14 @@ class SessionTable {
     size_t size() const { return reply.size(); }
   };
 
+  /// How a command has ended.
+  struct Outcome {
+    SequenceCheck check = SequenceCheck::next;
+    std::string text = {};  ///< The state machine's reply, or why the command was refused.
+
+    bool is_refusal() const { return check == SequenceCheck::no_session || check == SequenceCheck::stale; }
+  };
+
   SessionTable() = default;
   SessionTable(const SessionTable& other) { *this = other; }
   SessionTable& operator=(const SessionTable& other);
@@ -38,6 +49,10 @@ class SessionTable {
   SequenceCheck check(uint64_t id, uint64_t sequence) const { return rows_->check(id, sequence); }
   /// Adds or replaces a session, which becomes the most recently used one.
   void put(Session session);
+  /// Calls `apply_command` if `sequence` is new in session `id`, and keeps its reply. A repeated number gets
+  /// the kept reply instead, and any other is refused. Fails only if `apply_command` does.
+  Result<Outcome> apply_once(uint64_t id, uint64_t sequence,
+                             const std::function<Result<std::string>()>& apply_command);
 
   /// Returns the table as it is now, followed by the parts of `machine`.
   std::unique_ptr<Parts> snapshot_before(std::unique_ptr<Parts> machine) const;
@@ -57,6 +72,10 @@ class SessionTable {
 template <class A>
 void fields(A& a, SessionTable::Session& m) {
   a(m.id, m.sequence, m.reply);
+}
+template <class A>
+void fields(A& a, SessionTable::Outcome& m) {
+  a(m.check, m.text);
 }
 
 }  // namespace paxoscope::native
