@@ -106,10 +106,17 @@ int main() {
   for (const ServerId id : {2U, 3U}) cluster.start(id, true);
   Server& spare = cluster.start(4, true);
 
-  for (const char* job : {"build", "test", "deploy", ""}) {
+  for (const char* job : {"build", "test", "deploy"}) {
     const AppendResult result = driver.append({job}).within(60s).wait();
     std::cout << "reply: " << result.reply.value_or("none") << '\n';
   }
+
+  // A session makes it safe to retry after a deadline: only one job is taken.
+  const Request take;
+  const CommandId id{std::stoull(driver.open_session().wait().reply.value()), 1};
+  AppendResult taken = driver.append(id, take).within(1s).wait();
+  while (taken.state == FutureState::unknown) taken = driver.append(id, take).within(1s).wait();
+  std::cout << "reply: " << taken.reply.value_or("none") << '\n';
 
   cluster.stop(2);
   std::cout << "jobs at server 2, after its restart: " << count_jobs(cluster.start(2, false)) << '\n';

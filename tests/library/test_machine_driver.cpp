@@ -1,4 +1,4 @@
-// MachineDriver: replies, reads, and snapshots across restarts and reconfigurations.
+// MachineDriver: replies, sessions, reads, and snapshots across restarts and reconfigurations.
 #include <doctest/doctest.h>
 
 #include <future>
@@ -9,6 +9,8 @@
 #include <vector>
 
 #include "library/machine_driver.h"
+#include "node/storage_file/storage_file.h"
+#include "tests/files.h"
 #include "tests/library/driver_network.h"
 
 namespace test_library::machine_driver {
@@ -76,6 +78,14 @@ class SumCluster {
   Network network_;
 };
 
+/// Starts a cluster of one.
+std::unique_ptr<Counting> start_alone(Sum& sum, const Counting::Log::StorageType& storage = {},
+                                      Counting::Settings settings = {}) {
+  settings.send = [](ServerId, const std::string&) {};
+  const auto config = omnipaxos::Config::with(1, 1, {}).value();
+  return Counting::start(config, storage, std::chrono::milliseconds(20), sum, settings).value();
+}
+
 TEST_SUITE("library") {
   TEST_CASE("each append gets its own reply, and a read at any server has every acknowledged one") {
     SumCluster cluster(UINT64_MAX);
@@ -93,6 +103,58 @@ TEST_SUITE("library") {
     for (const ServerId id : {2U, 3U}) cluster.stop(id);
     CHECK(drivers[0]->read([] { return "stale"; }).within(std::chrono::milliseconds(200)).wait().state ==
           FutureState::unknown);
+  }
+
+  TEST_CASE("a command in a session takes effect once, although it is retried after its deadline") {
+    SumCluster cluster(UINT64_MAX);
+    Counting& driver = cluster.start(1);
+    for (const ServerId id : {2U, 3U}) cluster.start(id);
+    const uint64_t session = std::stoull(driver.open_session().wait().reply.value());
+    for (const ServerId id : {2U, 3U}) cluster.stop(id);
+    const omnipaxos::AppendFuture first = driver.append({session, 1}, 5);
+    CHECK(first.within(std::chrono::milliseconds(10)).wait().state == FutureState::unknown);
+    CHECK(cluster.start(2).append({session, 1}, 5).wait().reply == "5");
+    CHECK(first.wait().reply == "5");
+    CHECK(driver.append({session, 2}, 1).wait().reply == "6");
+
+    const auto refusal_of = [&](CommandId id) {
+      const AppendResult result = driver.append(id, 1).wait();
+      CHECK(result.state == FutureState::refused);
+      return result.cause;
+    };
+    CHECK(refusal_of({session, 1}) == AppendResult::Cause::stale_sequence);
+    CHECK(refusal_of({session + 1, 1}) == AppendResult::Cause::session_expired);
+    CHECK(refusal_of({session, 0}) == AppendResult::Cause::other);
+    CHECK(cluster.read(2) == "6");
+  }
+
+  // With 0.7.0, a cluster of one added 101 to 140 to a Sum, and read it after each tenth command. Its
+  // snapshot has an image and later commands, and its log has the last four. The journal is the list of its
+  // writes.
+  TEST_CASE("the storage file and the journal of format 1 open whole, and take sessions") {
+    using File = native::StorageFile<MachineEntry>;
+    const test::Scratch scratch;
+    const std::string path = scratch.file("storage");
+    SUBCASE("storage file") {
+      scratch.write("storage", source_text("tests/library/machine-format-1-storage.bin"));
+    }
+    SUBCASE("journal") {
+      File file = File::create(path).value();
+      const auto journal =
+          from_bytes<std::vector<std::string>>(source_text("tests/library/machine-format-1-journal.bin"));
+      for (const std::string& record : journal.value())
+        REQUIRE(file.write(from_bytes<omnipaxos::StorageChanges<MachineEntry>>(record).value()));
+    }
+    constexpr LogIndex kSession = 45;
+    for (const bool is_first_start : {true, false}) {
+      File file = File::open(path).value();
+      Sum sum;
+      const auto write = [&file](const auto& changes, const auto& done) { done(file.write(changes)); };
+      const auto driver = start_alone(sum, file.storage(), {.write_changes = write});
+      if (is_first_start) CHECK(driver->open_session().wait().index == kSession);
+      CHECK(driver->append({kSession, 1}, 1).wait().reply == "4821");
+      CHECK(sum.restores == 1);
+    }
   }
 
   TEST_CASE("snapshots keep the log short, and reach a restarted, a lagging and a new server") {
@@ -150,15 +212,10 @@ TEST_SUITE("library") {
 
   TEST_CASE("an entry that cannot be applied stops the driver, and nothing reads the state after it") {
     Sum sum;
-    const auto driver =
-        Counting::start(omnipaxos::Config::with(1, 1, {}).value(), {}, std::chrono::milliseconds(20), sum,
-                        {.send = [](ServerId, const std::string&) {}})
-            .value();
-    const auto unlucky = driver->append(13), next = driver->append(1),
-               read = driver->read([] { return "read"; });
-    CHECK_FALSE(unlucky.wait().reply);
-    CHECK_FALSE(next.wait().reply);
-    CHECK(read.wait().state != FutureState::resolved);
+    const auto driver = start_alone(sum);
+    const omnipaxos::AppendFuture unlucky = driver->append(13), next = driver->append(1),
+                                  read = driver->read([] { return "read"; });
+    for (const auto& future : {unlucky, next, read}) CHECK(future.wait().state != FutureState::resolved);
     CHECK(driver->stop().error().text == "the entry at index 1 cannot be applied: unlucky");
     CHECK(sum.total == 0);
   }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -24,6 +25,13 @@ namespace paxoscope::omnipaxos {
 
 /// The outcome of an append.
 struct AppendResult {
+  /// Tells apart the refusals of a MachineDriver's sessions.
+  enum class Cause : uint8_t {
+    other,
+    session_expired,  ///< The session has expired or never existed. Open a new one.
+    stale_sequence,   ///< The session has already applied a later command.
+  };
+
   /// `resolved`: the entry is decided. `cancelled`: it never will be, so a retry is safe. `refused`: it was
   /// not appended, and a retry would be refused too. `unknown`: the driver stopped or the wait was given up
   /// first, and the entry may still be decided. `pending`: the future has not completed.
@@ -31,9 +39,9 @@ struct AppendResult {
   LogIndex index = 0;                        ///< The entry's index, if it is resolved.
   CancelReason reason = CancelReason::none;  ///< Why the protocol cancelled the entry.
   std::string refusal = {};                  ///< Why the entry was not proposed, or the wait was given up.
-  /// With a MachineDriver: what `apply` or the query has returned. A resolved append lacks it if this server
-  /// has skipped the entry by a snapshot, or has failed to apply it.
+  /// With a MachineDriver: what `apply` or the query has returned. A resolved command or read always has it.
   std::optional<std::string> reply = {};
+  Cause cause = Cause::other;  ///< Why a MachineDriver has refused a command.
 };
 
 /// Returns the result of a wait that was given up.

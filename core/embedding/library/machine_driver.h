@@ -1,10 +1,11 @@
-// Runs an application's StateMachine on a Driver: with replies, snapshots and linearizable reads, over the
-// host's own network and disk. The same state machine runs under a Node and in test_state_machine().
+// Runs an application's StateMachine on a Driver: with replies, sessions, snapshots and linearizable reads,
+// over the host's own network and disk. The same state machine runs under a Node and in test_state_machine().
 #pragma once
 
 #include <chrono>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -57,15 +58,18 @@ class MachineDriver {
   /// Replicates a command. A resolved future has the state machine's `reply`. A command that is not well
   /// formed is refused.
   AppendFuture append(const T& command) { return append(T(command)); }
-  FutureFor<AppendFuture, T> append(T&& command) {
-    return log_->enqueue([this, command = std::move(command)](const AppendFuture& future) {
-      if (!runner_.is_well_formed(command))
-        return log_->track(future, fail("the state machine does not accept this command"), false);
-      runner_.expect_reply();
-      log_->propose(future, {own_id_, to_bytes(command)}, [this](AppendResult& result) {
-        result.reply = runner_.take_reply(result.state == FutureState::resolved ? result.index : 0);
-      });
-    });
+  FutureFor<AppendFuture, T> append(T&& command) { return submit(std::nullopt, std::move(command)); }
+
+  /// Replicates a command that takes effect at most once: a retry with the same `id`, at any server, gets the
+  /// first reply. It is refused if the session has expired or has applied a later command; see `cause`.
+  AppendFuture append(CommandId id, const T& command) { return submit(id, command); }
+  FutureFor<AppendFuture, T> append(CommandId id, T&& command) { return submit(id, std::move(command)); }
+
+  /// Starts a session, whose ID is the `reply`, in decimal. Beyond 10,000 sessions or 16 MiB of remembered
+  /// replies, the least recently used session expires.
+  AppendFuture open_session() {
+    return log_->enqueue(
+        [this](const AppendFuture& future) { propose(future, runner_.entry_for_new_session()); });
   }
 
   /// A linearizable read. `query()` runs on the driver's thread once the state has every command that any
@@ -98,7 +102,7 @@ class MachineDriver {
 
  private:
   MachineDriver(StateMachine<T>& machine, ServerId own_id, uint64_t snapshot_after_bytes)
-      : own_id_(own_id), runner_(machine, own_id, snapshot_after_bytes) {}
+      : runner_(machine, own_id, snapshot_after_bytes) {}
 
   static Result<std::unique_ptr<MachineDriver>> launch(const Config& config, bool member,
                                                        Log::StorageType storage,
@@ -121,7 +125,18 @@ class MachineDriver {
     return driver;
   }
 
-  ServerId own_id_;
+  AppendFuture submit(std::optional<CommandId> id, T command) {
+    return log_->enqueue([this, id, command = std::move(command)](const AppendFuture& future) {
+      const Result<MachineEntry> entry = runner_.entry_for(command, id);
+      if (!entry) return log_->track(future, fail(entry.error().text), false);
+      propose(future, *entry);
+    });
+  }
+
+  void propose(const AppendFuture& future, const MachineEntry& entry) {
+    log_->propose(future, entry, [this](AppendResult& result) { runner_.add_reply(result, log_->health_); });
+  }
+
   detail::MachineRunner<T> runner_;
   std::unique_ptr<Log> log_;
 };

@@ -1,17 +1,21 @@
-// Applies a MachineDriver's decided entries to the application's StateMachine, and takes its snapshots.
+// Applies a MachineDriver's decided entries to the application's StateMachine, gives their proposers the
+// replies, and takes the snapshots.
 #pragma once
 
 #include <algorithm>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <utility>
 #include <variant>
+#include <vector>
 
+#include "library/append_future.h"
 #include "library/encoding.h"
 #include "library/machine_entry.h"
+#include "library/machine_replies.h"
 #include "library/paxos.h"
+#include "node/host/state/session_table.h"
 #include "node/node.h"
 
 namespace paxoscope::omnipaxos::detail {
@@ -39,7 +43,7 @@ class MachineRunner {
 
   /// Takes an image once the entries since the last one are as large as that, so the work for images stays in
   /// proportion to that for entries. The log is compacted only up to the image before: a server that is a
-  /// little behind must get the entries, or its proposals would have no replies.
+  /// little behind then gets the entries instead of the whole state.
   Result<void> compact_if_due(Paxos<MachineEntry>& replica) {
     if (log_bytes_ == 0 || log_bytes_ < std::max(snapshot_after_bytes_, image_bytes_)) return {};
     if (latest_ && !compact_to_latest(replica)) return {};
@@ -47,49 +51,100 @@ class MachineRunner {
     // is the one compaction that keeps no entries.
     const bool is_overdue = std::exchange(is_first_image_, false) && !latest_ &&
                             log_bytes_ / 3 >= std::max(snapshot_after_bytes_, image_bytes_);
-    const auto image = std::make_shared<MachineImage>(MachineImage{applied_});
-    const std::unique_ptr<Parts> parts = machine_.snapshot();
+    const auto image = std::make_shared<MachineImage>(MachineImage{applied_, {}, !sessions_.empty()});
+    std::unique_ptr<Parts> parts = machine_.snapshot();
+    if (image->has_sessions) parts = sessions_.snapshot_before(std::move(parts));
     for (std::string part = parts->next(); !part.empty(); part = parts->next())
       image->parts.push_back(std::move(part));
     if (parts->broke_off()) return fail("the state machine's snapshot has broken off");
+    image->parts.emplace_back();
+    image->parts.push_back(kept_.encode());
     note_image(*image);
     latest_ = image;
     if (is_overdue && compact_to_latest(replica)) latest_.reset();
     return {};
   }
 
-  [[nodiscard]] bool is_well_formed(const T& command) const { return machine_.is_well_formed(command); }
+  /// Returns the entry for a command, which takes effect once if it has an `id`. Unless this fails, the
+  /// proposal must end with one call of add_reply().
+  Result<MachineEntry> entry_for(const T& command, const std::optional<CommandId>& id) {
+    if (!machine_.is_well_formed(command)) return fail("the state machine does not accept this command");
+    if (id && id->sequence == 0) return fail("sequence numbers start at 1");
+    MachineEntry entry = begin_proposal(id ? Kind::session_command : Kind::command);
+    entry.command = to_bytes(command);
+    entry.id = id.value_or(CommandId());
+    return entry;
+  }
+  /// The same for opening a session.
+  MachineEntry entry_for_new_session() { return begin_proposal(Kind::new_session); }
 
-  /// Announces a proposal of this server, which must end with one call of take_reply().
-  void expect_reply() { ++expected_replies_; }
-  /// `index` is 0 if the proposal was not decided.
-  std::optional<std::string> take_reply(LogIndex index) {
-    auto reply = replies_.extract(index);
-    if (--expected_replies_ == 0) replies_.clear();  // The others were proposed before a restart.
-    return reply ? std::optional(std::move(reply.mapped())) : std::nullopt;
+  /// Ends a proposal, whose entry must have been delivered if it has resolved. `result` stays resolved only
+  /// if it gets a reply. `health` is the driver's, which applies nothing after a failure.
+  void add_reply(AppendResult& result, const Result<void>& health) {
+    const bool is_resolved = result.state == FutureState::resolved;
+    auto found = own_replies_.extract(is_resolved ? result.index : 0);
+    if (--expected_replies_ == 0) own_replies_.clear();  // The others were proposed before a restart.
+    if (!is_resolved) return;
+    if (!found) {
+      result.state = FutureState::unknown;
+      result.refusal = health ? "the command is decided, but this server has skipped it by a snapshot that "
+                                "lacks its reply"
+                              : health.error().text;
+    } else if (Reply& reply = found.mapped(); reply.is_refusal()) {
+      const bool is_stale = reply.check == native::SequenceCheck::stale;
+      result = {
+          .state = FutureState::refused,
+          .refusal = std::move(reply.text),
+          .cause = is_stale ? AppendResult::Cause::stale_sequence : AppendResult::Cause::session_expired};
+    } else {
+      result.reply = std::move(reply.text);
+    }
   }
 
  private:
+  using Kind = MachineEntry::Kind;
+  using Reply = KeptReplies::Reply;
+
+  /// Reads an image up to its empty part, if it has one.
   class ImageParts final : public Parts {
    public:
-    explicit ImageParts(const MachineImage& image) : image_(image) {}
-    std::string next() override { return next_ < image_.parts.size() ? image_.parts[next_++] : ""; }
+    explicit ImageParts(const MachineImage& image)
+        : next_(image.parts.begin()), end_(std::find(next_, image.parts.end(), "")) {}
+    std::string next() override { return next_ != end_ ? *next_++ : ""; }
 
    private:
-    const MachineImage& image_;
-    size_t next_ = 0;
+    std::vector<std::string>::const_iterator next_, end_;
   };
+
+  MachineEntry begin_proposal(Kind kind) {
+    ++expected_replies_;
+    return {own_id_, {}, kind, static_cast<uint32_t>(applied_ & MachineEntry::kAcknowledgedMask)};
+  }
 
   Result<void> apply(LogIndex index, const MachineEntry& entry) {
     applied_ = index;
     log_bytes_ += sizeof(MachineEntry) + entry.command.size();
     if (entry.proposer == 0) return {};
-    Result<std::string> reply = from_bytes<T>(entry.command).and_then([&](const T& command) {
-      return machine_.try_apply(index, command);
-    });
+    Result<Reply> reply = execute(index, entry);
     if (!reply) return fail(concat("the entry at index ", index, " cannot be applied: ", reply.error().text));
-    if (entry.proposer == own_id_ && expected_replies_ > 0) replies_.emplace(index, std::move(*reply));
+    if (entry.proposer == own_id_ && expected_replies_ > 0) own_replies_.emplace(index, *reply);
+    if (entry.kind != Kind::untracked) kept_.add(index, entry, std::move(*reply));
     return {};
+  }
+
+  Result<Reply> execute(LogIndex index, const MachineEntry& entry) {
+    if (entry.kind == Kind::new_session) {
+      sessions_.put({index, 0, {}});
+      return Reply{.text = std::to_string(index)};
+    }
+    const auto apply_command = [&] {
+      return from_bytes<T>(entry.command).and_then([&](const T& command) {
+        return machine_.try_apply(index, command);
+      });
+    };
+    if (entry.kind == Kind::session_command)
+      return sessions_.apply_once(entry.id.session, entry.id.sequence, apply_command);
+    return apply_command().map([](std::string text) { return Reply{.text = std::move(text)}; });
   }
 
   /// Returns false while the replica is joining, or has those entries only from a relay.
@@ -106,11 +161,22 @@ class MachineRunner {
     return true;
   }
 
-  Result<void> restore(const MachineImage& image) {
+  Result<void> load(const MachineImage& image) {
+    const bool has_replies = image.parts.size() >= 2 && image.parts[image.parts.size() - 2].empty();
+    Result<KeptReplies> kept = has_replies ? KeptReplies::decode(image.parts.back()) : KeptReplies();
+    if (!kept) return tl::unexpected<Error>(kept.error());
+    kept_ = std::move(*kept);
     ImageParts parts(image);
-    if (const Result<void> restored = machine_.restore(parts); !restored)
+    sessions_ = {};
+    if (image.has_sessions && !sessions_.restore(parts)) return fail("its sessions are corrupt");
+    return machine_.restore(parts);
+  }
+
+  Result<void> restore(const MachineImage& image) {
+    if (const Result<void> loaded = load(image); !loaded)
       return fail(
-          concat("the snapshot at index ", image.index, " cannot be restored: ", restored.error().text));
+          concat("the snapshot at index ", image.index, " cannot be restored: ", loaded.error().text));
+    if (expected_replies_ > 0) own_replies_.merge(kept_.of(own_id_));
     applied_ = image.index;
     latest_.reset();
     note_image(image);
@@ -131,7 +197,9 @@ class MachineRunner {
   uint64_t log_bytes_ = 0;                      ///< Of the entries since the latest image.
   uint64_t image_bytes_ = 0;
   uint64_t expected_replies_ = 0;
-  std::map<LogIndex, std::string> replies_;
+  KeptReplies::RepliesByIndex own_replies_;  ///< For this server's futures, whatever `kept_` drops.
+  KeptReplies kept_;
+  native::SessionTable sessions_;
 };
 
 }  // namespace paxoscope::omnipaxos::detail
