@@ -83,7 +83,7 @@ class WatchTest(ServerTestCase):
         servers = self.cluster("d", self.peer_ports(2), "--timeout-ms", 500)
         server = servers[1]
         servers[2].freeze()
-        self.assertEqual(pipelined(server, "WATCH k\nMULTI\nSET k 1\nEXEC"), "-TRYAGAIN +OK +QUEUED -EXECABORT")
+        self.assertEqual(pipelined(server, "WATCH k\nMULTI\nSET k 1\nEXEC"), "-UNAVAILABLE +OK +QUEUED -EXECABORT")
         self.assert_error("TRYAGAIN", server, "WATCH", "k")
         servers[2].thaw()
         self.assertEqual(eventually(lambda: execute(server, "SET", "k", 1)), ["OK"])

@@ -237,6 +237,54 @@ TEST_SUITE("client connection") {
     }
   }
 
+  TEST_CASE("TRYAGAIN is sent only if no later command could be repeated with it") {
+    const std::string refusal = "-TRYAGAIN no leader\r\n";
+    for (const char* later : {"INCR b\n", "GET b\nINCR b\n", "MULTI\nINCR b\nEXEC\n", "*2\r\n$4\r\nIN"}) {
+      for (const char* first : {"GET a\n", "INCR a\n", "WATCH a\n"}) {
+        INFO(std::string(first), std::string(later));
+        Bench bench;
+        bench.send(std::string(first) + later);
+        bench.answer(0, refusal);
+        CHECK(bench.read_replies().starts_with("-UNAVAILABLE no leader\r\n"));
+      }
+    }
+    Bench bench;
+    bench.send("INCR a\n");
+    SUBCASE("the rest of the pipeline is waiting in the socket") {
+      bench.unread_input = true;
+      bench.answer(0, refusal);
+      CHECK(bench.read_replies() == "-UNAVAILABLE no leader\r\n");
+    }
+    SUBCASE("the rest arrives before the reply leaves") {
+      bench.answers[0](refusal);
+      bench.send("INCR b\n");
+      CHECK(bench.read_replies() == "-UNAVAILABLE no leader\r\n");
+    }
+    SUBCASE("the command is alone") {
+      bench.answer(0, refusal);
+      CHECK(bench.read_replies() == refusal);
+    }
+    SUBCASE("the command is the last one") {
+      bench.send("INCR b\n");
+      bench.answer(1, refusal);
+      bench.answer(0, ":1\r\n");
+      CHECK(bench.read_replies() == ":1\r\n" + refusal);
+    }
+  }
+
+  TEST_CASE("a pipeline waits for one request timeout, not for one per command") {
+    for (const char* failure : {"-TRYAGAIN no leader\r\n", "-UNKNOWN no quorum\r\n"}) {
+      Bench bench;
+      bench.send("INCR a\nGET a\nMULTI\nINCR b\nEXEC\nPING\n");
+      bench.answer(0, failure);
+      const std::string refusal = "-UNAVAILABLE not executed, because an earlier command has just failed\r\n";
+      CHECK(bench.read_replies().ends_with(refusal + "+OK\r\n+QUEUED\r\n" + refusal + "+OK\r\n"));
+      bench.send("INCR c\nGET c\n");
+      bench.answer(1, "-ERR value is not an integer\r\n");
+      CHECK(bench.started == Strings{"INCR a", "INCR c", "GET c"});
+    }
+  }
+
   TEST_CASE("a command that is encoded in place has the bytes of its Request") {
     std::string encoded = "left over from the previous command";
     for (const size_t size : {0, 9, 10, 99, 100, 70'000}) {

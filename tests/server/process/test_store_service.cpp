@@ -111,7 +111,7 @@ TEST_SUITE("store service") {
     client.node.reads[0]({Ending::Kind::never, "timed out"});
     client.set_elsewhere("new");
     client.node.reads[3]({});
-    CHECK(client.replies() == "$3\r\nold\r\n-TRYAGAIN timed out\r\n$3\r\nold\r\n$3\r\nnew\r\n");
+    CHECK(client.replies() == "$3\r\nold\r\n-UNAVAILABLE timed out\r\n$3\r\nold\r\n$3\r\nnew\r\n");
   }
 }
 

@@ -18,6 +18,17 @@ constexpr int64_t kLingerMs = 1'000;
 /// The bookkeeping of a command in flight, and a short reply.
 constexpr size_t kCommandOverheadBytes = 256;
 
+/// A client library may send the command again after this prefix.
+constexpr std::string_view kRetriedPrefix = "-TRYAGAIN ";
+constexpr const char* kEarlierFailure =
+    "-TRYAGAIN not executed, because an earlier command has just failed\r\n";
+
+/// Returns whether the cluster has failed to serve the read or write that gets this reply.
+bool reports_outage(std::string_view reply) {
+  return reply.starts_with(kRetriedPrefix) ||
+         (reply.starts_with("-UNKNOWN ") && reply != resp::error_reply(kReplyDropped));
+}
+
 }  // namespace
 
 ClientConnection::ClientConnection(Commands& commands, ClientTransport& transport, uint64_t id,
@@ -125,6 +136,7 @@ void ClientConnection::take_commands(int64_t now_ms) {
       ++counts_->commands;
     }
     begin_ += parsed.bytes;
+    bytes_after_failure_ -= std::min(bytes_after_failure_, parsed.bytes);
   }
   forget_failed_watch_if_idle();
 }
@@ -150,7 +162,8 @@ bool ClientConnection::take_command(size_t bytes) {
         request_memory(kind, transaction->bytes, commands_.transaction_reservation(*transaction));
     if (!charge) return false;
     const Commands::Answer answer = reserve_reply(transaction->reply_bound, *charge);
-    commands_.execute(client_, transaction_.finish(), answer);
+    const Transaction finished = transaction_.finish();
+    shares_failure(kind) ? answer(kEarlierFailure) : commands_.execute(client_, finished, answer);
   } else if (std::optional<std::string> reply = transaction_.intercept(command, words_)) {
     reply_now(std::move(*reply));
   } else {
@@ -161,11 +174,20 @@ bool ClientConnection::take_command(size_t bytes) {
         kind, bytes,
         uses_store ? commands_.reply_reservation(command, words_) : reply_overhead_bound(command, words_));
     if (!charge) return false;
-    commands_.take(client_, command, words_,
-                   command.name == "WATCH" ? reserve_watch_reply(*charge)
-                                           : reserve_reply(reply_bound(command, words_), *charge));
+    Commands::Answer answer = command.name == "WATCH" ? reserve_watch_reply(*charge)
+                                                      : reserve_reply(reply_bound(command, words_), *charge);
+    if (shares_failure(kind))
+      answer(kEarlierFailure);
+    else
+      commands_.take(client_, command, words_, std::move(answer));
   }
   return true;
+}
+
+/// Returns whether the next command is refused because it was waiting when an earlier one failed. If each
+/// had a request timeout of its own, the client could time out first and send the whole pipeline again.
+bool ClientConnection::shares_failure(Kind kind) const {
+  return bytes_after_failure_ != 0 && (kind == Kind::writes || (kind == Kind::reads && !client_.reads_here));
 }
 
 /// Returns whether a command of this kind may start alongside those in flight, and if so records its kind.
@@ -208,6 +230,9 @@ Commands::Answer ClientConnection::reserve_reply(size_t bound, const CommandChar
   const uint64_t number = replies_.reserve(bound, charge);
   report_memory();
   return [this, number](std::string&& reply) {
+    if (reply.starts_with('-') && blocked_ && (kind_ == Kind::reads || kind_ == Kind::writes) &&
+        reports_outage(reply))
+      bytes_after_failure_ = input().size();
     drop_if_unaffordable(number, reply);
     fill_reply(number, std::move(reply));
   };
@@ -226,10 +251,20 @@ Commands::Answer ClientConnection::reserve_watch_reply(const CommandCharge& char
   };
 }
 
+bool ClientConnection::has_waiting_input() {
+  return begin_ != end_ || transport_.has_unread_input();
+}
+
 /// Runs before the error reply leaves, so any input that is waiting was sent without knowledge of it.
 void ClientConnection::forget_failed_watch_if_idle() {
-  if (transaction_.watch_failed() && begin_ == end_ && !transport_.has_unread_input())
-    transaction_.forget_failed_watch();
+  if (transaction_.watch_failed() && !has_waiting_input()) transaction_.forget_failed_watch();
+}
+
+/// go-redis sends a whole pipeline again if its first reply is TRYAGAIN, although the later commands may have
+/// run. So a command that the client has followed with another one gets a prefix that no client acts on.
+void ClientConnection::prevent_pipeline_retry(std::string& error, bool is_last_reply) {
+  if (error.starts_with(kRetriedPrefix) && (!is_last_reply || has_waiting_input()))
+    error.replace(0, kRetriedPrefix.size(), "-UNAVAILABLE ");
 }
 
 void ClientConnection::disconnect_with(std::string_view line) {
@@ -303,7 +338,7 @@ void ClientConnection::flush(int64_t now_ms) {
   if (state_ == State::closed) return;
   forget_failed_watch_if_idle();
   if (replies_.output().empty() && !awaits_socket_) output_ms_ = now_ms;
-  replies_.collect();
+  replies_.collect([this](std::string& error, bool is_last) { prevent_pipeline_retry(error, is_last); });
   take_turn(now_ms, false);
   settle(now_ms);
 }

@@ -30,11 +30,16 @@ void OrderedReplies::fill(uint64_t number, std::string&& reply) {
   place.filled = true;
 }
 
-void OrderedReplies::collect() {
+void OrderedReplies::collect(const std::function<void(std::string&, bool)>& amend_error) {
   // The transport may be reading from a buffer that output() has already returned.
   const bool sending_is_in_use = !sending_.empty();
   for (; collected_ < places_.size() && places_[collected_].filled; ++collected_) {
     std::string reply = std::move(places_[collected_].reply);
+    if (reply.starts_with('-')) {
+      unsent_bytes_ -= reply.size();
+      amend_error(reply, collected_ + 1 == places_.size());
+      unsent_bytes_ += reply.size();
+    }
     std::string* last = !backlog_.empty() ? &backlog_.back() : sending_is_in_use ? nullptr : &sending_;
     if (last != nullptr && last->size() + reply.size() <= kChunkBytes)
       *last += reply;

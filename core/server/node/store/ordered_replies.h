@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,8 +23,9 @@ class OrderedReplies {
   uint64_t reserve(size_t bound, const CommandCharge& charge = {});
   /// Supplies the reply for a reserved place. Each place is filled exactly once.
   void fill(uint64_t number, std::string&& reply);
-  /// Moves the replies that are next in order to the output, joining small ones.
-  void collect();
+  /// Moves the replies that are next in order to the output, joining small ones. `amend_error` may first
+  /// change each error reply; it is told whether that reply has the last place.
+  void collect(const std::function<void(std::string& reply, bool is_last)>& amend_error);
 
   /// Returns the next bytes to send. They stay valid, and in place, until consume() is called.
   std::string_view output() const { return std::string_view(sending_).substr(sent_bytes_, kChunkBytes); }

@@ -29,7 +29,9 @@ struct ServerReply {
   [[nodiscard]] bool is_uncertain() const { return type == Type::broken || is_error("UNKNOWN"); }
   /// Returns whether this is an error that faults can cause, and that promises that the command had no
   /// effect.
-  [[nodiscard]] bool is_transient_refusal() const { return is_error("TRYAGAIN") || is_error("FULL"); }
+  [[nodiscard]] bool is_transient_refusal() const {
+    return is_error("TRYAGAIN") || is_error("UNAVAILABLE") || is_error("FULL");
+  }
 };
 
 /// Returns a short description for a failure's text.
