@@ -49,6 +49,7 @@ struct StorageError {
 class Storage {
  public:
   using Done = std::function<void(Result<void, StorageError>)>;
+  using BackupDone = std::function<void(Result<std::string, StorageError>)>;
 
   virtual ~Storage() = default;
 
@@ -82,6 +83,9 @@ class Storage {
   virtual void give_up_state() {}
   /// For a person; empty: it has none.
   virtual std::string path_of_state(LogIndex) const { return {}; }
+  /// Turns the snapshot at this index into a backup, which the storage never deletes or changes, and passes its path to `done`.
+  /// By default the snapshot itself is the backup, so a storage that drops snapshots should override this.
+  virtual void keep_backup(LogIndex index, const BackupDone& done) { done(path_of_state(index)); }
   /// Nobody needs older ones any more.
   virtual void drop_states_before(LogIndex) {}
   /// Deletes the snapshots after the first index and before the second.

@@ -113,6 +113,21 @@ TEST_SUITE("serve recovery") {
     CHECK(native::open_saved_state(ask(servers.port(1), {"SNAPSHOT"})));
   }
 
+  TEST_CASE("a backup stays until its owner removes it") {
+    Cluster servers(1);
+    CHECK(ask(servers.port(1), {"SET", "x", "1"}) == "+OK");
+    const std::string removed = ask(servers.port(1), {"SNAPSHOT"});
+    const std::string kept = ask(servers.port(1), {"SNAPSHOT"});
+    const std::string local = ask(servers.port(1), {"SNAPSHOT", "LOCAL"});
+    REQUIRE(fs::remove(removed));
+    servers.kill(1);
+    servers.start(1);
+    REQUIRE(eventually([&] { return ask(servers.port(1), {"SNAPSHOT"}).front() == '/'; }));
+    for (int round = 0; round < 2; ++round) REQUIRE(servers.compact({1}));
+    CHECK(native::open_saved_state(kept));
+    CHECK(native::open_saved_state(local));
+  }
+
   TEST_CASE("a server with a truncated log does not start") {
     Cluster servers(1);
     for (int i = 0; i < 20; ++i) CHECK(ask(servers.port(1), {"SET", std::to_string(i), "value"}) == "+OK");

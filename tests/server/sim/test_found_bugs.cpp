@@ -302,7 +302,12 @@ TEST_CASE("SNAPSHOT does not name a file whose writer was killed just before its
     Cluster& cluster = testbed.cluster;
     cluster.found({{.retained_bytes = 0}});
     REQUIRE(serves_write_soon(testbed, 0));
-    const std::string first = testbed.call(0, {{"SNAPSHOT"}}, kSecond).text;
+    // Each snapshot file has its own checksums, so equal bytes mean that the server has not written another.
+    const auto backup_bytes = [&] {
+      const Backup file = cluster.back_up(0, testbed.call(0, {{"SNAPSHOT"}}, kSecond).text);
+      return file ? *file : "";
+    };
+    const std::string first = backup_bytes();
     testbed.sleep(kSecond);
     cluster.schedule({.kind = FaultKind::kill,
                       .at = testbed.now(),
@@ -310,7 +315,7 @@ TEST_CASE("SNAPSHOT does not name a file whose writer was killed just before its
                       .trigger = Trigger::snapshot_end,
                       .seed = seed});
     cluster.schedule({.kind = FaultKind::failing_reads, .at = testbed.now(), .duration = kSecond / 2});
-    for (int attempt = 0; attempt < 30 && testbed.call(0, {{"SNAPSHOT"}}, kSecond).text == first;) ++attempt;
+    for (int attempt = 0; attempt < 30 && backup_bytes() == first;) ++attempt;
     testbed.sleep(3 * kSecond);
     CHECK(cluster.is_durable(0, testbed.call(0, {{"SNAPSHOT"}}, kSecond).text));
   }

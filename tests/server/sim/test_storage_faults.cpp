@@ -130,4 +130,32 @@ TEST_CASE("storage faults: a snapshot that a killed process has not synced is du
   }
 }
 
+TEST_CASE("storage faults: a backup outlives its snapshot and a power loss, whether it is a link or a copy") {
+  int failures = 0, copies = 0;
+  for (uint64_t seed = 0; seed < kSeeds; ++seed) {
+    CAPTURE(seed);
+    Rig rig(seed);
+    rig.start();
+    for (const char* part : {"a", ""}) rig.storage->write_state(7, part, rig.done());
+    const auto name_in = [](const std::string& path) { return path.substr(path.find('/') + 1); };
+    const std::optional<std::string> bytes = rig.disk.peek(name_in(rig.storage->path_of_state(7)));
+    std::string name;
+    rig.disk.set_failing(true);
+    rig.storage->keep_backup(7, [&](const auto& path) { name = name_in(path.value_or("")); });
+    rig.disk.set_failing(false);
+    failures += name.empty() ? 1 : 0;
+    if (name.empty()) continue;
+    // The only write that can fail without failing the backup is the link.
+    copies += rig.simulation.count_of(FaultEffect::write_error) != 0 ? 1 : 0;
+    rig.disk.lose_power(rig.random);
+    rig.start();
+    for (const char* part : {"b", ""}) rig.storage->write_state(7, part, rig.done());
+    rig.storage->drop_states_before(8);
+    REQUIRE(rig.disk.count_files(".state") == 0);
+    REQUIRE(rig.disk.peek(name) == bytes);
+  }
+  CHECK(failures > 0);
+  CHECK(copies > 0);
+}
+
 }  // namespace test_storage_faults

@@ -85,6 +85,10 @@ std::string FileStorage::path_of_state(LogIndex position) const {
   return name.empty() ? name : disk_->folder->path() + "/" + name;
 }
 
+void FileStorage::keep_backup(LogIndex index, const BackupDone& done) {
+  worker_([disk = disk_, index, done] { done(disk->states.keep_backup(index)); });
+}
+
 void FileStorage::drop_states_before(LogIndex position) {
   worker_([disk = disk_, position] { disk->states.drop_before(position); });
 }

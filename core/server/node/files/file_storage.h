@@ -3,6 +3,7 @@
 //   0000000000000007-9c1f….log     everything as of its beginning, then changes, a record for each write
 //   0000000000000007-9c1f….synced  how many of that log's records are known to be durable (sync_mark.h)
 //   0000000000150403-5be0….state   the state as of that entry
+//   0000000000150403-71d2….backup  a hard link to such a file, or a copy of it, which only the operator removes
 //
 // The first number orders files, the second one is their records' seed. No file is ever cut, or continued by a later start: a
 // start reads the newest whole log and begins a new one, so nothing ever stands behind a torn end. Whatever fails once is never
@@ -46,6 +47,7 @@ class FileStorage final : public Storage {
   Result<std::unique_ptr<Parts>, StorageError> stream_state(LogIndex position) override;
   void give_up_state() override;
   std::string path_of_state(LogIndex position) const override;
+  void keep_backup(LogIndex index, const BackupDone& done) override;
   void drop_states_before(LogIndex position) override;
   void drop_states_between(LogIndex after, LogIndex before) override;
 

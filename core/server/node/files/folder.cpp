@@ -91,6 +91,9 @@ class RealFolder final : public Folder {
     if (::unlinkat(descriptor_, name.c_str(), 0) != 0) return failed("remove " + path_of(name));
     return {};
   }
+  bool link(const std::string& name, const std::string& new_name) override {
+    return ::linkat(descriptor_, name.c_str(), descriptor_, new_name.c_str(), 0) == 0;
+  }
 
   Outcome<File> create(const std::string& name) override {
     const int file = reserve_.open(name.c_str(), O_WRONLY | O_CREAT | O_EXCL);

@@ -26,6 +26,9 @@ class Folder {
   virtual Outcome<void> sync_names() = 0;
   virtual Outcome<void> remove(const std::string& name) = 0;
 
+  /// Gives a file a second name, which must be free. Returns false if the file system cannot do that.
+  virtual bool link(const std::string& /*name*/, const std::string& /*new_name*/) { return false; }
+
   /// For writing; there must be none yet.
   virtual Outcome<File> create(const std::string& name) = 0;
   /// The file has so many bytes, zeros at first, and later writes into them find room.

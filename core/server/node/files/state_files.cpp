@@ -12,6 +12,7 @@ namespace paxoscope::native {
 namespace {
 
 constexpr const char* kStateEnding = ".state";
+constexpr const char* kBackupEnding = ".backup";
 constexpr std::string_view kStateVersion = "paxoscope state 1, seed ";  ///< in a record that anybody can read, so that the file may be renamed
 constexpr uint64_t kUnsyncedBytes = 4u << 20;
 
@@ -75,6 +76,23 @@ bool is_whole(const std::shared_ptr<Folder>& folder, const std::string& name) {
   return !parts.broke_off();
 }
 
+/// Makes the copy durable, apart from its name. A failed copy is removed.
+Result<void, StorageError> copy_state_file(Folder& folder, const std::string& name, const std::string& copy_name) {
+  const auto copy = folder.create(copy_name);
+  if (!copy) return tl::unexpected<StorageError>(copy.error());
+  Result<void, StorageError> copied;
+  for (uint64_t at = 0, bytes = kUnsyncedBytes; copied && bytes == kUnsyncedBytes; at += bytes) {
+    copied = folder.read(name, at, kUnsyncedBytes).and_then([&](const std::string& block) {
+      bytes = block.size();
+      return folder.write(*copy, at, block);
+    });
+  }
+  if (copied) copied = folder.sync(*copy);
+  folder.close(*copy);
+  if (!copied) (void)folder.remove(copy_name);
+  return copied;
+}
+
 }  // namespace
 
 StateFiles::~StateFiles() {
@@ -123,6 +141,17 @@ Result<void, StorageError> StateFiles::append(RecordKind kind, std::string_view 
   }
   if (!written) drop_unfinished();
   return written;
+}
+
+Result<std::string, StorageError> StateFiles::keep_backup(LogIndex index) {
+  // The server does not depend on a backup, so it keeps running without one.
+  const auto refuse = [](const std::string& reason) { return tl::unexpected<StorageError>({"cannot keep a backup: " + reason, true}); };
+  const std::string snapshot = state_file_of(folder_, index);
+  if (snapshot.empty()) return refuse("its snapshot cannot be found in " + folder_.path());
+  const std::string backup = NumberedFile{index, folder_.draw_file_seed()}.name(kBackupEnding);
+  if (!folder_.link(snapshot, backup))
+    if (const auto copied = copy_state_file(folder_, snapshot, backup); !copied) return refuse(copied.error().text);
+  return folder_.sync_names().map([&] { return folder_.path() + "/" + backup; });
 }
 
 void StateFiles::drop_unfinished() {

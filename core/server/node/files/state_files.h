@@ -18,6 +18,8 @@ class StateFiles {
 
   /// As Storage::write_state. After a failure the state is given up, and the next part may begin another one.
   Result<void, StorageError> write(LogIndex position, std::string_view part);
+  /// As Storage::keep_backup. Each backup has a name of its own, so that removing one never removes another.
+  Result<std::string, StorageError> keep_backup(LogIndex index);
   void drop_before(LogIndex position) { drop_range(0, position); }
   /// Deletes the snapshots from index `first` on and before index `end`.
   void drop_range(LogIndex first, LogIndex end);

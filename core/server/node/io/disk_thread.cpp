@@ -20,7 +20,7 @@ namespace {
 /// A server creates private files, but a data directory that was copied or unpacked may have wider rights. A
 /// file whose rights cannot be changed must still open.
 void make_stored_files_private(Folder& folder) {
-  for (const char* ending : {".log", ".state"})
+  for (const char* ending : {".log", ".state", ".backup"})
     for (const NumberedFile& file : numbered_files(folder, ending).value_or(std::vector<NumberedFile>()))
       platform::make_private(folder.path() + "/" + file.name(ending));
 }

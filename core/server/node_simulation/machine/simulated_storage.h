@@ -54,6 +54,7 @@ class SimulatedStorage final : public Storage {
   [[nodiscard]] std::string path_of_state(LogIndex position) const override {
     return files_.path_of_state(position);
   }
+  void keep_backup(LogIndex index, const BackupDone& done) override { files_.keep_backup(index, done); }
   void drop_states_before(LogIndex position) override { files_.drop_states_before(position); }
   void drop_states_between(LogIndex after, LogIndex before) override {
     files_.drop_states_between(after, before);

@@ -57,7 +57,7 @@ Backup BackupTasks::copy_snapshot(MachineId machine, const CommandWords& command
     testbed_.fail(Check::reply, concat("SNAPSHOT got ", describe(reply)), testbed_.id_on(machine));
     return nullptr;
   }
-  // A newer snapshot may already have replaced the file.
+  // The disk may have been wiped since.
   Backup file = testbed_.cluster.back_up(machine, reply.text);
   if (!file || (is_complete(file) && testbed_.cluster.is_durable(machine, reply.text))) return file;
   testbed_.fail(Check::backup,

@@ -1,5 +1,7 @@
 #include "node/host/storage/disk_queue.h"
 
+#include <memory>
+
 namespace paxoscope::native {
 
 // The storage may call these callbacks on its own thread, and while the host is being destroyed. They
@@ -11,6 +13,15 @@ void DiskQueue::write_idle_mark() {
     runtime->post([this, error = result.error()] {
       if (!closed_) on_failure_(error);
     });
+  });
+}
+
+void DiskQueue::keep_backup(LogIndex index, BackupHandler handler) {
+  const auto path = std::make_shared<std::string>();
+  const Storage::Done done =
+      returning_to([path, handler = std::move(handler)](const StorageError* full) { handler(*path, full); });
+  storage_.keep_backup(index, [path, done](const Result<std::string, StorageError>& kept) {
+    done(kept.map([&](const std::string& name) { *path = name; }));
   });
 }
 

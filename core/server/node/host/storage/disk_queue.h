@@ -36,6 +36,9 @@ class DiskQueue {
   void write_snapshot_part(LogIndex index, std::string part, Handler handler) {
     storage_.write_state(index, std::move(part), returning_to(std::move(handler)));
   }
+  /// Like Handler, with the backup's path unless the disk is full.
+  using BackupHandler = std::function<void(const std::string& path, const StorageError* full)>;
+  void keep_backup(LogIndex index, BackupHandler handler);
   /// Deletes the snapshot that is being written.
   void abandon_snapshot() { storage_.give_up_state(); }
   /// Appends an empty record to the WAL. Its space is reserved, so every error is a failure.

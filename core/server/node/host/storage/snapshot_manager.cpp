@@ -19,6 +19,7 @@ SnapshotManager::SnapshotManager(const HostPorts& ports, const HostLimits& limit
                                  ReplicatedState& state, ReplyQueue& replies, const LogSink& log,
                                  PathCounters& paths)
     : storage_(ports.storage),
+      disk_(disk),
       state_(state),
       replies_(replies),
       log_(log),
@@ -34,10 +35,10 @@ void SnapshotManager::save(NodeCore::Done done) {
   const LogIndex index = state_.last_entry();
   if (index == 0)
     return replies_.push(std::move(done), {Ending::Kind::never, "nothing has been written yet"});
-  // The newest file is named again only if it is durable, still there and intact.
+  // The newest file is used again only if it is durable, still there and intact.
   if (index == synced_index_ && storage_.read_state(index)) {
     paths_.count(HostPath::snapshot_reused);
-    return replies_.push(std::move(done), {Ending::Kind::done, storage_.path_of_state(index)});
+    return keep_backup(index, std::move(done));
   }
   fetcher_.give_way_if_silent();
   if (!busy()) begin_snapshot();
@@ -86,10 +87,24 @@ void SnapshotManager::snapshot_ended(LogIndex index, bool may_compact, const Sto
     synced_index_ = index;
     ++written_;
   }
-  for (NodeCore::Done& done : std::exchange(requesters_, {}))
-    replies_.push(std::move(done), full != nullptr
-                                       ? Ending{Ending::Kind::full, full->text}
-                                       : Ending{Ending::Kind::done, storage_.path_of_state(index)});
+  for (NodeCore::Done& done : std::exchange(requesters_, {})) {
+    if (full != nullptr)
+      replies_.push(std::move(done), {Ending::Kind::full, full->text});
+    else
+      keep_backup(index, std::move(done));
+  }
+}
+
+/// The storage works in order, so a later call that drops the snapshot cannot overtake this one.
+void SnapshotManager::keep_backup(LogIndex index, NodeCore::Done done) {
+  backup_requesters_.push_back(std::move(done));
+  disk_.keep_backup(index, [this](const std::string& path, const StorageError* full) {
+    if (backup_requesters_.empty()) return;  // shut_down() has answered them.
+    replies_.push(std::move(backup_requesters_.front()), full != nullptr
+                                                             ? Ending{Ending::Kind::full, full->text}
+                                                             : Ending{Ending::Kind::done, path});
+    backup_requesters_.erase(backup_requesters_.begin());
+  });
 }
 
 Result<bool, NodeFailure> SnapshotManager::load_if_ahead(const Durable<Payload>::Snapshot& snapshot) {
@@ -138,7 +153,7 @@ std::set<LogIndex> SnapshotManager::in_use(int64_t now_ms) {
 }
 
 void SnapshotManager::shut_down() {
-  for (auto* waiting : {&requesters_, &queued_requesters_})
+  for (auto* waiting : {&backup_requesters_, &requesters_, &queued_requesters_})
     for (NodeCore::Done& done : std::exchange(*waiting, {}))
       replies_.push(std::move(done), {Ending::Kind::unknown, kShuttingDown});
 }

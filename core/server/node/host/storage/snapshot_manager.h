@@ -30,7 +30,8 @@ class SnapshotManager {
 
   // --- This server's snapshots
 
-  /// Takes a snapshot of all that has been applied, as soon as no other one is being written or fetched.
+  /// Takes a snapshot of all that has been applied, as soon as no other one is being written or fetched, and
+  /// answers with the path of a backup of it.
   void save(NodeCore::Done done);
   /// Takes a snapshot and compacts the log, if either is due. Returns true if it changed the replica.
   bool maintain(Replica<Payload>& replica);
@@ -68,8 +69,10 @@ class SnapshotManager {
   std::set<LogIndex> in_use(int64_t now_ms);
   void begin_snapshot();
   void snapshot_ended(LogIndex index, bool may_compact, const StorageError* full);
+  void keep_backup(LogIndex index, NodeCore::Done done);
 
   Storage& storage_;
+  DiskQueue& disk_;
   ReplicatedState& state_;
   ReplyQueue& replies_;
   const LogSink& log_;
@@ -81,6 +84,7 @@ class SnapshotManager {
   SnapshotSender sender_;
   std::vector<NodeCore::Done> requesters_;         ///< These wait for the snapshot that is being written.
   std::vector<NodeCore::Done> queued_requesters_;  ///< These wait for the next one.
+  std::vector<NodeCore::Done> backup_requesters_;  ///< These wait for their backups, in the disk's order.
   uint64_t written_ = 0;
   /// The snapshot that this process has completed last, or 0. Any other index may also have a file that looks
   /// whole but was never synced, because a crash or a write in progress has left it.
