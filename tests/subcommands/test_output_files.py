@@ -1,5 +1,6 @@
 """No subcommand destroys a file that it did not make. Runs $PAXOSCOPE_PROGRAM, or build/native/paxoscope."""
 
+import resource
 import subprocess
 import tempfile
 import unittest
@@ -41,8 +42,9 @@ class OutputFilesTest(unittest.TestCase):
         (self.directory / "case.toml").write_text(CASE.replace("TIMEOUT", "1000"))
         self.out = self.directory / "out"
 
-    def call(self, line):
-        return subprocess.run([PROGRAM, *line.split()], cwd=self.directory, capture_output=True, text=True)
+    def call(self, line, **options):
+        options = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True} | options
+        return subprocess.run([PROGRAM, *line.split()], cwd=self.directory, **options)
 
     def assert_refused(self, line, file):
         before = file.read_bytes()
@@ -93,6 +95,18 @@ class OutputFilesTest(unittest.TestCase):
         self.assert_refused(f"{RUN} --trace out", self.out)
         self.out.write_text('{"trace":1,"protocol":"raft","server":1,"incarnation":1,"complete":true}\n')
         self.assert_refused(f"{RUN} --trace out --trace-format live", self.out)
+
+    def test_the_file_size_limit_is_reported(self):
+        def limit_file_size():
+            resource.setrlimit(resource.RLIMIT_FSIZE, (50, 50))
+
+        lines = (f"{RUN} --trace trace", f"{RUN} --metrics out", "rules --pages .", "list")
+        for line in lines:
+            with self.subTest(line), (self.directory / "printed").open("w") as printed:
+                stdout = printed if line == "list" else subprocess.PIPE
+                result = self.call(line, stdout=stdout, preexec_fn=limit_file_size)
+                self.assertEqual(result.returncode, 2)
+                self.assertRegex(result.stderr, "cannot write .*file size limit")
 
     def test_two_outputs_cannot_share_a_file(self):
         for line in (f"{RUN} --trace out --metrics ./out", f"test --junit out --gradescope ./out {EXITING_NODE}"):

@@ -1,4 +1,6 @@
 // The headless command: runs scenarios, lists rules, measures, serves.
+#include <sys/stat.h>
+
 #include <cstdio>
 #include <memory>
 #include <new>
@@ -6,6 +8,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "node/platform/file_size_limit.h"
 #include "ui/arguments/help.h"
 #include "ui/arguments/option_readers.h"
 #include "ui/cli/command.h"
@@ -337,11 +340,20 @@ int dispatch(int argc, char** argv) {
   return code;
 }
 
+/// Returns `code`, unless the standard output is a file that lacks part of what was printed.
+int check_standard_output(int code) {
+  const bool is_whole = std::fflush(stdout) == 0 && std::ferror(stdout) == 0;
+  struct stat output {};
+  if (is_whole || ::fstat(fileno(stdout), &output) != 0 || !S_ISREG(output.st_mode)) return code;
+  return bad_input("cannot write all of the standard output; check the free disk space and the file size limit (ulimit -f)");
+}
+
 }  // namespace
 
 }  // namespace paxoscope::command
 
 int main(int argc, char** argv) {
   paxoscope::command::stop_when_launcher_ends();
-  return paxoscope::command::dispatch(argc, argv);
+  paxoscope::native::platform::survive_file_size_limit();
+  return paxoscope::command::check_standard_output(paxoscope::command::dispatch(argc, argv));
 }

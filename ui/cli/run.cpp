@@ -6,6 +6,7 @@
 #include "base/hash.h"
 #include "base/json_writer.h"
 #include "base/text.h"
+#include "node/platform/file_size_limit.h"
 #include "node/platform/output_file.h"
 #include "ui/cli/command.h"
 #include "engine/export/diagrams.h"
@@ -213,7 +214,8 @@ int run_one(const RunArguments& arguments, Opened opened) {
   if (trace.is_open()) {
     if (const auto written = write_trace(arguments.trace_format, run, trace); !written)
       return bad_input(written.error().text);
-    if (!trace.flush()) return bad_input("cannot write " + arguments.trace);
+    if (!trace.flush())
+      return bad_input(concat("--trace: cannot write ", arguments.trace, ": ", native::platform::describe_file_error(errno)));
   }
   const RunSummary summary = judged_summary(run);
   Json json = result_json(arguments, opened);  // Before --compare adds a second side to the run.

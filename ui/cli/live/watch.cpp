@@ -13,6 +13,7 @@
 #include "node/live/private_trace.h"
 #include "node/live/trace.h"
 #include "node/live/trace_file.h"
+#include "node/platform/file_size_limit.h"
 #include "node/platform/output_file.h"
 #include "ui/cli/command.h"
 #include "ui/cli/installation.h"
@@ -87,7 +88,7 @@ int save_trace(boost::asio::io_context& context, native::Watcher& watcher, std::
       break;
     }
     if (!(file << lines << std::flush)) {
-      bad_input("--save: cannot write to " + path);
+      bad_input(concat("--save: cannot write to ", path, ": ", native::platform::describe_file_error(errno)));
       return kNotHeld;
     }
     std::vector<std::string> problems = watcher.problems();

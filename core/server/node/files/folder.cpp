@@ -12,6 +12,7 @@
 #include <mutex>
 
 #include "node/files/zero_fill.h"
+#include "node/platform/file_size_limit.h"
 #include "node/platform/system_calls.h"
 
 namespace paxoscope::native {
@@ -22,7 +23,8 @@ bool is_out_of_descriptors(int error) { return error == EMFILE || error == ENFIL
 
 tl::unexpected<StorageError> failed(const std::string& what) {
   const int error = errno;
-  return tl::unexpected<StorageError>({"cannot " + what + ": " + std::strerror(error), error == ENOSPC || error == EDQUOT || is_out_of_descriptors(error)});
+  const bool full = error == ENOSPC || error == EDQUOT || error == EFBIG || is_out_of_descriptors(error);
+  return tl::unexpected<StorageError>({"cannot " + what + ": " + platform::describe_file_error(error), full});
 }
 
 /// Opens files in a directory even when connections have used up the process's file descriptors, by holding a few in reserve.
@@ -103,7 +105,7 @@ class RealFolder final : public Folder {
     return file;
   }
   Outcome<void> reserve(File file, uint64_t bytes) override {
-    if (platform::preallocate(file, static_cast<off_t>(bytes)) != 0) {
+    if (!platform::is_within_file_size_limit(bytes) || platform::preallocate(file, static_cast<off_t>(bytes)) != 0) {
       return failed("reserve " + std::to_string(bytes >> 20) + " MiB in " + path_);
     }
     if (platform::overwrites_in_place(file)) {
@@ -113,6 +115,7 @@ class RealFolder final : public Folder {
     return {};
   }
   Outcome<void> write(File file, uint64_t at, std::string_view bytes) override {
+    if (!platform::is_within_file_size_limit(at + bytes.size())) return failed("write to a file in " + path_);
     const ZeroFill::Range zeros = zeros_after_write(file, at, bytes.size());
     while (!bytes.empty()) {
       const ssize_t wrote = ::pwrite(file, bytes.data(), bytes.size(), static_cast<off_t>(at));

@@ -7,6 +7,7 @@
 #include <fstream>
 
 #include "base/text.h"
+#include "node/platform/file_size_limit.h"
 #include "node/platform/system_calls.h"
 
 namespace paxoscope::native {
@@ -104,11 +105,12 @@ tl::unexpected<Error> refuse_unwritable_output(std::string_view flag, const std:
   return fail(concat("cannot write ", path, "; choose a writable directory with ", flag));
 }
 
-bool write_output_in_place(const std::string& path, std::string_view contents) {
+Result<void> write_output_in_place(const std::string& path, std::string_view contents) {
   std::ofstream file(path, std::ios::binary | std::ios::trunc);
   file.write(contents.data(), static_cast<std::streamsize>(contents.size()));
   file.close();
-  return !file.fail();
+  if (file.fail()) return fail(platform::describe_file_error(errno));
+  return {};
 }
 
 /// Creates an empty file beside `path` under a name that no file had. Returns that name, or "" on failure.
@@ -158,21 +160,23 @@ Result<OutputFile> OutputFile::claim(std::string_view flag, const std::string& p
 Result<void> OutputFile::write(std::string_view contents) const {
   std::error_code error;
   std::filesystem::create_directories(std::filesystem::path(path_).parent_path(), error);
+  const auto name_output = [this](const Error& reason) {
+    return Error{concat(flag_, ": cannot write ", path_, ": ", reason.text)};
+  };
   const std::filesystem::file_status earlier = std::filesystem::symlink_status(path_, error);
   const std::string draft = writes_through_ ? "" : create_output_draft(path_);
   if (!draft.empty()) {
     if (std::filesystem::is_regular_file(earlier))
       std::filesystem::permissions(draft, earlier.permissions(), error);
-    const bool is_complete = write_output_in_place(draft, contents);
-    if (is_complete) std::filesystem::rename(draft, path_, error);
-    if (is_complete && !error) return {};
+    const Result<void> written = write_output_in_place(draft, contents);
+    if (written) std::filesystem::rename(draft, path_, error);
+    if (written && !error) return {};
     std::filesystem::remove(draft, error);
-    if (!is_complete) return refuse_unwritable_output(flag_, path_);
+    if (!written) return written.map_error(name_output);
   }
   // A file in a read-only directory, or one that is mounted into a container, can be written but not
   // replaced.
-  if (!write_output_in_place(path_, contents)) return refuse_unwritable_output(flag_, path_);
-  return {};
+  return write_output_in_place(path_, contents).map_error(name_output);
 }
 
 Result<void> save_output(std::string_view flag, const std::string& path, OutputKind kind,

@@ -21,6 +21,7 @@
 #include <type_traits>
 
 #include "base/text.h"
+#include "node/platform/file_size_limit.h"
 
 namespace paxoscope::native {
 
@@ -115,10 +116,12 @@ Result<void> write_file(const std::string& path, const Bytes& bytes, int mode) {
   char* text = nullptr;
   const long size = BIO_get_mem_data(bytes.get(), &text);
   const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
-  const bool written = file >= 0 && ::write(file, text, static_cast<size_t>(size)) == size;
+  const bool written = file >= 0 && platform::is_within_file_size_limit(static_cast<uint64_t>(size)) &&
+                       ::write(file, text, static_cast<size_t>(size)) == size;
   const int error = errno;
   if (file >= 0) ::close(file);
-  if (!written) return fail(concat("cannot write ", path, ": ", std::strerror(error)));
+  if (file >= 0 && !written) ::unlink(path.c_str());
+  if (!written) return fail(concat("cannot write ", path, ": ", platform::describe_file_error(error)));
   return {};
 }
 Result<void> write_certificate(const std::string& path, const Certificate& certificate) {
