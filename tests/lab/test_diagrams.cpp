@@ -70,7 +70,7 @@ TEST_SUITE("diagrams") {
     REQUIRE(lines.size() % 2 == 0);
     std::map<std::string, std::map<std::string, int>> last;
     size_t receipts = 0;
-    CHECK(lines[0] == R"((?<host>\S*) (?<clock>{.*})\n(?<event>.*))");
+    CHECK(lines[0] == R"((?<host>\S*) (?<clock>{.*})\n(?<event>.*)(?:Paxoscope){0})");
     CHECK(lines[1].empty());
     for (size_t i = 2; i < lines.size(); i += 2) {
       const std::string host = lines[i].substr(0, 1);

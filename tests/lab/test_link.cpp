@@ -261,7 +261,7 @@ TEST_SUITE("link") {
     CHECK(call(folder, "run " + file + " --trace-format shiviz").exit == 2);
     CHECK(call(folder, "run " + file + " --trace '" + folder.file("log") + "' --trace-format shiviz").exit == 0);
     const std::string log = read_file(folder.file("log"));
-    CHECK(log.starts_with("(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\nB {\"B\":1}\nsends Prepare"));
+    CHECK(log.starts_with("(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)(?:Paxoscope){0}\n\nB {\"B\":1}\nsends Prepare"));
     CHECK(lines(log) > 500);
   }
 }

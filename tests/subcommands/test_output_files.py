@@ -1,5 +1,6 @@
 """No subcommand destroys a file that it did not make. Runs $PAXOSCOPE_PROGRAM, or build/native/paxoscope."""
 
+import json
 import resource
 import subprocess
 import tempfile
@@ -32,6 +33,20 @@ OUTPUTS = (
     (FUZZ_SERVER, "server-raft-both-5.log"),
     (f"test --junit out {EXITING_NODE}", "out"),
     (f"test --gradescope out {EXITING_NODE}", "out"),
+)
+# Files that a user or another program has written in the format of one of these outputs.
+OWN_TRACE = '{"trace":4,"title":"Mine","servers":[1,2,3],"complete":true%s}\n{"e":0,"s":1,"t":0,"k":"start"}\n'
+LOOKALIKES = (
+    (f"{RUN} --trace out", "out", OWN_TRACE % ""),
+    (f"{RUN} --trace out", "out", '(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\nA {"A":1}\nsends Prepare to B\n'),
+    (f"{RUN} --metrics out", "out", "time_s,protocol,seed,completed_ops,ops_per_s,p50_ms,p99_ms,remark\n"),
+    ("rules --pages .", "raft.md", "# Notes\n\n`paxoscope rules --pages .` writes a page.\n"),
+    (FUZZ_SERVER, "server-raft-both-5.jsonl", OWN_TRACE % ',"test":{"seed":"5","replay":"make replay"}'),
+    (
+        f"test --gradescope out {EXITING_NODE}",
+        "out",
+        json.dumps({"execution_time": 1, "output": "", "output_format": "text", "tests": []}, indent=2),
+    ),
 )
 
 
@@ -95,6 +110,12 @@ class OutputFilesTest(unittest.TestCase):
         self.assert_refused(f"{RUN} --trace out", self.out)
         self.out.write_text('{"trace":1,"protocol":"raft","server":1,"incarnation":1,"complete":true}\n')
         self.assert_refused(f"{RUN} --trace out --trace-format live", self.out)
+
+    def test_an_output_does_not_replace_what_others_wrote_in_its_format(self):
+        for line, name, text in LOOKALIKES:
+            with self.subTest(line, text=text):
+                (self.directory / name).write_text(text)
+                self.assert_refused(line, self.directory / name)
 
     def test_the_file_size_limit_is_reported(self):
         def limit_file_size():

@@ -122,7 +122,8 @@ std::string mermaid_diagram(const Run& run, TimeUs from_us, TimeUs to_us) {
 std::string shiviz_log(const Run& run) {
   const LogicalClocks clocks(run.timeline(), run.timeline().last_event, {.counts = is_drawn, .copies_are_resent = true});
   // ShiViz reads the first line of a file as its parser expression, and the second as the delimiter between executions.
-  std::string text = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
+  // The last group matches nothing. It lets check_output_kind() tell this log from one of GoVector, which has the same expression.
+  std::string text = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)(?:Paxoscope){0}\n\n";
   for (size_t event = 0; event < clocks.size(); ++event) {
     std::string words;
     for (const MessageEnd& end : clocks.messages(event)) {

@@ -118,6 +118,8 @@ void LiveTraceWriter::begin(const Run& run, const World& world) {
   header.title = texts_.intern(run.scenario().title);
   for (const World::Host& host : world.hosts()) header.servers |= server_bit(host.id);
   has_details_ = world.traits().has_shadow_log || has_action_of_kind(run, ActionKind::reconfigure);
+  // check_output_kind() tells a simulated trace from a recording by this name.
+  header.clock = texts_.intern("Paxoscope simulation");
   header.complete = run.event() == 0;
   text_ = traces::header_line(header, texts_);
   if (!header.complete) history_written_ = world.history().length();

@@ -16,16 +16,16 @@ namespace {
 /// Every kind of output identifies itself within this many bytes.
 constexpr size_t kOutputHeadBytes = 65'536;
 
-/// Returns whether `head` begins a PNG file in 8-bit RGB whose pixels follow its header at once. Cameras and
-/// image editors put other chunks between the two.
+/// Returns whether `head` begins a PNG file whose header is followed by our name.
 bool begins_screenshot(std::string_view head) {
-  constexpr size_t kDepthOffset = 24, kSecondChunkOffset = 37;
+  using namespace std::string_view_literals;
+  constexpr size_t kSecondChunkOffset = 37;
   return head.starts_with("\x89PNG") && head.size() > kSecondChunkOffset &&
-         head.substr(kDepthOffset).starts_with("\x08\x02") &&
-         head.substr(kSecondChunkOffset).starts_with("IDAT");
+         head.substr(kSecondChunkOffset).starts_with("tEXtSoftware\0Paxoscope"sv);
 }
 
-/// Returns whether a file that begins with `head` is an output of this kind, from this or an earlier release.
+/// Returns whether a file that begins with `head` is an output of this kind. Where users or other
+/// programs write the same format, the test must look for something that only Paxoscope writes.
 bool begins_output(std::string_view head, OutputKind kind) {
   constexpr std::string_view kTraceStart = R"({"trace":)";
   constexpr size_t kSectorBytes = 512;
@@ -35,11 +35,10 @@ bool begins_output(std::string_view head, OutputKind kind) {
   };
   switch (kind) {
     case OutputKind::simulated_trace:
-      // Only a real server has an incarnation.
-      return (trace_header_has(R"("complete":true)") && !trace_header_has(R"("incarnation":)")) ||
+      return trace_header_has(R"(,"clock":"Paxoscope simulation")") ||
              head.starts_with(R"({"event":0,"time_us":)") ||
              head.starts_with(R"({"tag":"trace","line":"000000001","time_us":)") ||
-             head.starts_with(R"((?<host>\S*) (?<clock>{.*}))");
+             head.starts_with(R"((?<host>\S*) (?<clock>{.*})\n(?<event>.*)(?:Paxoscope){0})");
     case OutputKind::server_trace:
       // The server must start even if a power failure has cut the header short or left zeros in its place,
       // or if log rotation has emptied the file, which then begins with an event.
@@ -47,16 +46,19 @@ bool begins_output(std::string_view head, OutputKind kind) {
              head.substr(0, kSectorBytes).find_first_not_of('\0') == std::string_view::npos ||
              ((head.starts_with(R"({"s":)") || head.starts_with(R"({"e":)")) && has(R"(,"k":")"));
     case OutputKind::test_trace:
-      return trace_header_has(R"("test":{)");
+      // A run that passed has no replay command, but its title names the seed.
+      return trace_header_has(R"("test":{)") &&
+             trace_header_has(trace_header_has(R"("replay":)") ? R"("replay":"paxoscope )" : ", seed ");
     case OutputKind::metrics:
-      return head.starts_with("time_s,protocol,seed,completed_ops,");
+      return head.starts_with("time_s,protocol,seed,completed_ops,ops_per_s,p50_ms,p99_ms\n");
     case OutputKind::history_picture:
       return head.starts_with("<!doctype html>") && has("--bad-bar:") && has(".conflict rect");
     case OutputKind::exam_sheets:
       return head.starts_with(
           "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>Exam</title><style>");
     case OutputKind::rule_page:
-      return head.starts_with("# ") && has("\n\n`paxoscope rules --pages ");
+      return head.starts_with("# ") &&
+             has(" rules\n\n`paxoscope rules --pages core/rules` generates this page");
     case OutputKind::fuzz_scenario:
       return has("\nsummary = ") &&
              (has("Found by fuzzing with seed ") || has("Found by the swarm with seed "));
@@ -70,7 +72,7 @@ bool begins_output(std::string_view head, OutputKind kind) {
     case OutputKind::junit_report:
       return head.starts_with("<?xml ") && has("\n<testsuites name=\"paxoscope test\"");
     case OutputKind::gradescope_report:
-      return head.starts_with("{\n  \"execution_time\": ") && has("\n  \"output_format\": \"text\",\n");
+      return head.starts_with("{\n  \"execution_time\": ") && has(R"("generator": "paxoscope test")");
     case OutputKind::starter:
       return false;
     case OutputKind::screenshot:

@@ -24,6 +24,7 @@ std::string gradescope_json(const GradeSheet& sheet) {
                      {"output", sheet.summary()},
                      {"output_format", "text"},
                      {"visibility", sheet.visibility},
+                     {"extra_data", {{"generator", "paxoscope test"}}},  // For check_output_kind().
                      {"tests", std::move(tests)}};
   return json_indented(results, 2) + "\n";
 }
