@@ -1,4 +1,5 @@
 // Opens files: a scenario, exported work, a history, or the traces of one cluster. They are read in the page and never uploaded.
+import {takeToken} from './token.js';
 
 // One byte more than a scenario may have, so that the loader reports the limit.
 const kMaxScenarioBytes = 256 * 1024 + 1;
@@ -56,9 +57,11 @@ async function openRecorded(app, files) {
  * @throws {Error} with a message for the user
  */
 export async function openServedFiles(app) {
+  const token = encodeURIComponent(takeToken());
   /** @param {string} path */
   const get = async (path) => {
-    const response = await fetch(path).catch(() => null);
+    const response = await fetch(`${path}?token=${token}`).catch(() => null);
+    if (response?.status === 403) throw new Error('Open the URL that “paxoscope open” printed, with its token.');
     if (!response?.ok) throw new Error('This address works only while “paxoscope open FILE” is running.');
     return response;
   };

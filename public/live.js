@@ -1,6 +1,6 @@
 // The live view: streams /live into the app, and moves to another server when the one that it reads from stops.
-import {attempt, changeUrl} from './attempt.js';
 import {say} from './cards.js';
+import {takeToken} from './token.js';
 
 /**
  * A server's present condition, from a status line. Only `id`, `at` and `problem` are there while it cannot be watched.
@@ -19,7 +19,6 @@ import {say} from './cards.js';
  */
 
 const kStatusPrefix = '{"status":';
-const kTokenKey = 'paxoscope-live-token';
 const kSilenceMs = 3000;  // A watcher sends four status lines a second.
 const kRetryMs = 500;
 const kFrameMs = 80;
@@ -53,18 +52,6 @@ async function readLines(url, connection, onLines) {
     connection.abort();
   }
   return 'No server can be reached.';
-}
-
-/**
- * Returns the token that the live view of a cluster with TLS requires, or ''. It moves from the page's URL to the tab's storage,
- * so that a reload keeps it and a copied link does not contain it.
- */
-function takeToken() {
-  const token = new URLSearchParams(location.search).get('token');
-  if (!token) return attempt(() => sessionStorage.getItem(kTokenKey)) || '';
-  attempt(() => sessionStorage.setItem(kTokenKey, token));
-  changeUrl(location.pathname);
-  return token;
 }
 
 /** @param {number} utcUs */

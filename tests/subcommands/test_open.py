@@ -66,10 +66,14 @@ class OpenTest(unittest.TestCase):
         for name, text in traces.items():
             (self.directory / name).write_text(text)
         with self.opened("1.jsonl", str(self.directory / "2.jsonl")) as url:
-            self.assertTrue(url.endswith("/#opened"))
-            self.assertEqual(json.loads(request(url, "/opened")[2]), list(traces))
-            self.assertEqual(request(url, "/opened/1")[2].decode(), traces["2.jsonl"])
-            self.assertEqual(request(url, "/opened/2")[0], 404)
+            query = re.fullmatch(r".*/(\?token=[0-9a-f]{32})#opened", url)[1]
+            self.assertEqual(json.loads(request(url, "/opened" + query)[2]), list(traces))
+            self.assertEqual(request(url, "/opened/1" + query)[2].decode(), traces["2.jsonl"])
+            self.assertEqual(request(url, "/opened/2" + query)[0], 404)
+            for path in ("/opened", "/opened/0", "/launch"):
+                for wrong in ("?", "?token=", "?token=" + "0" * 32, query[:-1], query + "0"):
+                    self.assertEqual(request(url, path + wrong)[0], 403, path + wrong)
+            self.assertEqual(request(url, "/opened/0")[0], 403)
         (self.directory / "2.jsonl").write_text('{"trace":1}\nnonsense\n')
         self.assertIn("2.jsonl:2: expected one JSON object", self.refusal("1.jsonl", "2.jsonl"))
         (self.directory / "h.edn").write_text("{:process 0}")
@@ -153,15 +157,33 @@ class OpenTest(unittest.TestCase):
             with self.subTest(target), self.opened(target) as url:
                 self.assertEqual(urlsplit(url).fragment, fragment)
 
-    def test_starts_the_first_browser_that_exists(self):
-        os.mkfifo(self.directory / "url")
+    @contextmanager
+    def launched(self, target):
+        """Yields the URL that the command prints, and the one that it passes to the browser."""
+        pipe = self.directory / "url"
+        os.mkfifo(pipe)
         browser = self.directory / "browser"
         browser.write_text('#!/bin/sh\necho "$1" >url\n')
         browser.chmod(0o755)
         self.environment["BROWSER"] = f"no-such-browser:{browser}"
-        with self.serving(PROGRAM, "open", "quorum-loss", "--port", "0") as url:
-            received = subprocess.check_output(["cat", self.directory / "url"], text=True, timeout=PATIENCE_SECONDS)
-            self.assertEqual(received, url + "\n")
+        with self.serving(PROGRAM, "open", target, "--port", "0") as url:
+            yield url, subprocess.check_output(["cat", pipe], text=True, timeout=PATIENCE_SECONDS).strip()
+        pipe.unlink()
+
+    def test_starts_the_first_browser_that_exists(self):
+        with self.launched("quorum-loss") as (url, received):
+            self.assertEqual(received, url)
+
+    def test_the_command_line_of_the_browser_gives_no_access_to_a_file(self):
+        (self.directory / "trace.jsonl").write_text('{"trace":1,"server":1}\n{"k":"start"}\n')
+        (self.directory / "own.toml").write_text('title = "Mine"\nduration = "1s"\n')
+        for target in ("trace.jsonl", "own.toml"):
+            with self.subTest(target), self.launched(target) as (url, received):
+                origin, query = re.fullmatch(r"(.*)/launch(\?token=\w+)", received).groups()
+                self.assertNotEqual(request(url, "/opened/0" + query)[0], 200)
+                status, headers, _ = request(url, "/launch" + query)
+                self.assertEqual((status, origin + headers["location"]), (303, url))
+                self.assertEqual(request(url, "/launch" + query)[0], 403)
 
     def test_finds_the_site_beside_a_linked_program(self):
         del self.environment["PAXOSCOPE_SITE"]

@@ -7,12 +7,14 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <utility>
 
 #include "base/json_writer.h"
 #include "engine/link/link.h"
 #include "engine/recording/opened_files.h"
 #include "history/readers/history_reader.h"
 #include "node/http/site_server.h"
+#include "node/site/access_token.h"
 #include "ui/cli/browser.h"
 #include "ui/cli/installation.h"
 #include "ui/cli/open_run.h"
@@ -80,25 +82,59 @@ Result<std::vector<NamedText>> read_recorded_files(const std::vector<std::string
   return files;
 }
 
+native::SiteResponse private_response(unsigned status, const char* type, std::string body) {
+  return {status,
+          {{"Content-Type", type},
+           {"X-Content-Type-Options", "nosniff"},
+           {"Cache-Control", "no-store"},
+           {"Cross-Origin-Resource-Policy", "same-origin"}},
+          std::move(body)};
+}
+
 /// Answers the requests of public/files.js: /opened lists the files' names, and /opened/N is one of them.
 std::optional<native::SiteResponse> opened_file_response(const std::vector<NamedText>& files,
-                                                         std::string_view path) {
-  const auto respond = [](const char* type, std::string body) {
-    return native::SiteResponse{200,
-                                {{"Content-Type", type},
-                                 {"X-Content-Type-Options", "nosniff"},
-                                 {"Cache-Control", "no-store"},
-                                 {"Cross-Origin-Resource-Policy", "same-origin"}},
-                                std::move(body)};
-  };
+                                                         const native::AccessToken& token,
+                                                         std::string_view target) {
+  const std::string_view path = target.substr(0, target.find('?'));
+  if (files.empty() || (path != "/opened" && !path.starts_with("/opened/"))) return std::nullopt;
+  if (!token.is_in(target))
+    return private_response(403, "text/plain", "Open the URL that paxoscope open printed, with its token.\n");
   Json names = Json::array();
   for (size_t i = 0; i < files.size(); ++i) {
-    if (path == concat("/opened/", i)) return respond("application/octet-stream", files[i].text);
+    if (path == concat("/opened/", i))
+      return private_response(200, "application/octet-stream", files[i].text);
     names.push_back(files[i].name);
   }
-  if (path == "/opened" && !files.empty()) return respond("application/json", json_line(names));
+  if (path == "/opened") return private_response(200, "application/json", json_line(names));
   return std::nullopt;
 }
+
+/// Other users can read the browser's command line. So a URL with a token or a file's contents is not passed
+/// there; the browser gets one that redirects to it, and that works only once.
+class LaunchRedirect {
+ public:
+  /// `location` follows the "/" of the site's URL, and so does the result.
+  std::string offer(const std::string& location) {
+    location_ = "/" + location;
+    return concat(kPath.substr(1), token_.url_query());
+  }
+
+  std::optional<native::SiteResponse> respond(std::string_view target) {
+    if (!target.starts_with(concat(kPath, "?"))) return std::nullopt;
+    if (location_.empty() || !token_.is_in(target))
+      return private_response(403, "text/plain",
+                              "This URL works only once. Open the URL that paxoscope open printed.\n");
+    native::SiteResponse response = private_response(303, "text/plain", "");
+    response.headers.emplace_back("Location", std::exchange(location_, {}));
+    return response;
+  }
+
+ private:
+  static constexpr std::string_view kPath = "/launch";
+
+  native::AccessToken token_;
+  std::string location_;  ///< Empty unless it is on offer.
+};
 
 Result<std::string> listen_for_browser(native::SiteServer& server, std::optional<uint16_t> port) {
   auto url = server.listen(port.value_or(kFirstSitePort));
@@ -121,18 +157,23 @@ int open_visualizer(const OpenArguments& arguments) {
   if (!directory) return bad_input(directory.error().text);
 
   const native::StaticSite site(*directory);
+  const native::AccessToken token;
+  LaunchRedirect redirect;
   native::SiteServer server([&](native::SiteRequest request) {
     // A service worker would outlast this command, and hide the next program that uses the port.
     if (request.path == "/service-worker.js") request.path = "/retired-worker.js";
-    auto response = opened_file_response(*files, request.path);
+    auto response = opened_file_response(*files, token, request.path);
+    if (!response) response = redirect.respond(request.path);
     return response ? std::move(*response) : site.get(request);
   });
   const auto origin = listen_for_browser(server, arguments.port);
   if (!origin) return bad_input(origin.error().text + "; choose another port with --port");
 
-  const std::string url = *origin + *fragment;
-  say("Paxoscope is running at ", url, "   (press Ctrl-C to stop)");
-  if (!arguments.no_browser && !launch_browser(url))
+  const std::string location = (recorded ? token.url_query() : "") + *fragment;
+  say("Paxoscope is running at ", *origin, location, "   (press Ctrl-C to stop)");
+  std::error_code ignored;
+  const bool shows_file = recorded || (!targets.empty() && std::filesystem::exists(targets.front(), ignored));
+  if (!arguments.no_browser && !launch_browser(*origin + (shows_file ? redirect.offer(location) : location)))
     print_safe_line(stderr, "paxoscope: could not start a browser; open the URL above yourself");
   server.run();
   return kHeld;

@@ -2,6 +2,7 @@
 // The npm package's command. It serves the visualizer on loopback and opens it in a browser, like the native `paxoscope open`,
 // and hands the other subcommands to the native program.
 import {spawn} from 'node:child_process';
+import {randomBytes, timingSafeEqual} from 'node:crypto';
 import {closeSync, createReadStream, existsSync, openSync, readFileSync, readSync, statSync} from 'node:fs';
 import path from 'node:path';
 import {pipeline} from 'node:stream';
@@ -54,13 +55,55 @@ function holdsRecordedData(target) {
   return !target.endsWith('.toml') && !/^(title|protocols|duration)[ \t]*=/m.test(head);
 }
 
+/** @typedef {(request: import('node:http').IncomingMessage, response: import('node:http').ServerResponse) => boolean} Handler */
+
+/** Returns a query with a secret, which keeps what this port serves from the machine's other users. */
+const drawTokenQuery = () => `?token=${randomBytes(16).toString('hex')}`;
+
+/**
+ * Returns the path that a request names, and whether its query is `tokenQuery`.
+ * @param {import('node:http').IncomingMessage} request
+ * @param {string} tokenQuery
+ */
+function readTarget({url = ''}, tokenQuery) {
+  const [name] = url.split('?');
+  const [given, expected] = [url.slice(name.length), tokenQuery].map((query) => Buffer.from(query));
+  return {name, hasToken: given.length === expected.length && timingSafeEqual(given, expected)};
+}
+
+/**
+ * Other users can read the browser's command line. So a URL with a token or a file's contents is not passed there; the browser gets
+ * one that redirects to it, and that works only once.
+ * @param {string} location what follows the '/' of the site's URL
+ * @returns {{location: string, handler: Handler}}
+ */
+function launchRedirect(location) {
+  const tokenQuery = drawTokenQuery();
+  let isUsed = false;
+  return {
+    location: `launch${tokenQuery}`,
+    handler(request, response) {
+      const {name, hasToken} = readTarget(request, tokenQuery);
+      if (name !== '/launch') return false;
+      if (isUsed || !hasToken) {
+        response.writeHead(403, {'content-type': 'text/plain'}).end('This URL works only once. Open the URL that paxoscope open printed.\n');
+      } else {
+        isUsed = true;
+        response.writeHead(303, {'location': `/${location}`, 'cache-control': 'no-store'}).end();
+      }
+      return true;
+    },
+  };
+}
+
 /**
  * Returns a handler for the requests of public/files.js: /opened lists the files' names, and /opened/N is one of them.
  * The page parses the files, and reports what is wrong with them.
  * @param {string[]} files
- * @returns {(request: import('node:http').IncomingMessage, response: import('node:http').ServerResponse) => boolean}
+ * @param {string} tokenQuery
+ * @returns {Handler}
  */
-function openedFilesHandler(files) {
+function openedFilesHandler(files, tokenQuery) {
   for (const file of files) {
     if (!existsSync(file) || !statSync(file).isFile()) {
       throw new Error(`there is no file named '${file}' (see paxoscope open --help)`);
@@ -69,11 +112,14 @@ function openedFilesHandler(files) {
   }
   const headers = {'x-content-type-options': 'nosniff', 'cache-control': 'no-store', 'cross-origin-resource-policy': 'same-origin'};
   return (request, response) => {
-    const file = files.find((_, i) => request.url === `/opened/${i}`);
-    if (request.method !== 'GET' || (file === undefined && request.url !== '/opened')) return false;
+    const {name: asked, hasToken} = readTarget(request, tokenQuery);
+    const file = files.find((_, i) => asked === `/opened/${i}`);
+    if (request.method !== 'GET' || (file === undefined && asked !== '/opened')) return false;
     // Another site could otherwise read the files by making its own host name resolve to loopback.
     if (!/^(127\.0\.0\.1|localhost|\[::1\])(:\d+)?$/i.test(request.headers.host ?? '')) {
       response.writeHead(403, {'content-type': 'text/plain'}).end('Use the address 127.0.0.1 or localhost.\n');
+    } else if (!hasToken) {
+      response.writeHead(403, {'content-type': 'text/plain'}).end('Open the URL that paxoscope open printed, with its token.\n');
     } else if (file === undefined) {
       response.writeHead(200, {...headers, 'content-type': 'application/json'});
       response.end(JSON.stringify(files.map((name) => path.basename(name))));
@@ -170,11 +216,16 @@ async function main() {
   }
 
   const recorded = targets.length > 1 || targets.some(holdsRecordedData);
-  const openedFiles = recorded ? openedFilesHandler(targets) : undefined;
-  const fragment = recorded ? '#opened' : targets.length ? await fragmentOf(targets[0]) : '';
-  const {address} = await serveTemporarily(fileURLToPath(kSite), Number(port), undefined, openedFiles);
-  printLine(process.stdout, `Paxoscope is running at ${address}${fragment}   (press Ctrl-C to stop)`);
-  if (!values['no-browser'] && !await launchBrowser(address + fragment)) {
+  const tokenQuery = drawTokenQuery();
+  const handlers = recorded ? [openedFilesHandler(targets, tokenQuery)] : [];
+  const location = recorded ? `${tokenQuery}#opened` : targets.length ? await fragmentOf(targets[0]) : '';
+  const redirect = targets.some((target) => existsSync(target)) ? launchRedirect(location) : undefined;
+  if (redirect) handlers.push(redirect.handler);
+  /** @type {Handler} */
+  const intercept = (request, response) => handlers.some((handler) => handler(request, response));
+  const {address} = await serveTemporarily(fileURLToPath(kSite), Number(port), undefined, intercept);
+  printLine(process.stdout, `Paxoscope is running at ${address}${location}   (press Ctrl-C to stop)`);
+  if (!values['no-browser'] && !await launchBrowser(address + (redirect?.location ?? location))) {
     printLine(process.stderr, 'paxoscope: could not start a browser; open the URL above yourself');
   }
 }

@@ -36,9 +36,10 @@ class FirstStepsTest(unittest.TestCase):
         command = [PROGRAM, *arguments]
         with subprocess.Popen(command, cwd=self.directory, env=self.environment, stdout=subprocess.PIPE) as server:
             try:
-                url = next(found[1].decode() for line in server.stdout if (found := re.search(rb"at (http.*/)#", line)))
+                printed = (re.search(r"at (http.*/)(\?token=\w+)#", line.decode()) for line in server.stdout)
+                url, query = next(filter(None, printed)).groups()
                 self.assertIn(b"Paxoscope", fetch(url))
-                self.assertEqual(fetch(url + "opened/0"), trace.read_bytes())
+                self.assertEqual(fetch(url + "opened/0" + query), trace.read_bytes())
             finally:
                 server.terminate()
 

@@ -20,12 +20,15 @@ const traceOf = (server) => [
 test('traces open when they are served, dropped or picked, and their text stays text', async () => {
   /** @param {import('playwright-core').Page} page */
   const serve = async (page) => {
-    await page.route('**/opened', (route) => route.fulfill({json: ['served.jsonl']}));
-    await page.route('**/opened/0', (route) => route.fulfill({body: traceOf(1)}));
+    await page.route((url) => url.href.endsWith('/opened?token=secret'), (route) => route.fulfill({json: ['served.jsonl']}));
+    await page.route((url) => url.href.endsWith('/opened/0?token=secret'), (route) => route.fulfill({body: traceOf(1)}));
   };
-  await withPage({hash: '#opened', before: serve}, async (page, {press, settled}) => {
+  await withPage({hash: '?token=secret#opened', before: serve}, async (page, {press, settled}) => {
     /** @param {string} text */
     const shows = (text) => until(async () => (await page.locator('#mirror').textContent())?.includes(text), text);
+    await shows('Source: served.jsonl');
+    assert.doesNotMatch(page.url(), /secret/);
+    await page.reload();
     await shows('Source: served.jsonl');
 
     await page.evaluate((texts) => {

@@ -38,18 +38,24 @@ async function whileServing(files, body) {
   }
 }
 
+/** Returns the URL of `name` with the token of the printed `url`. */
+const served = (name, url) => new URL(name + new URL(url).search, url);
+
 test('npx paxoscope serves a history, a trace or several traces to the page', async () => {
   for (const files of [['history.txt'], ['one.jsonl'], ['one.jsonl', 'two.jsonl']]) {
     await whileServing(files.map((file) => `./${file}`), async (url) => {
-      assert.deepEqual(await (await fetch(new URL('opened', url))).json(), files);
-      for (const [i, file] of files.entries()) assert.equal(await (await fetch(new URL(`opened/${i}`, url))).text(), kFiles[file]);
-      assert.equal((await fetch(new URL(`opened/${files.length}`, url))).status, 404);
+      assert.deepEqual(await (await fetch(served('opened', url))).json(), files);
+      for (const [i, file] of files.entries()) assert.equal(await (await fetch(served(`opened/${i}`, url))).text(), kFiles[file]);
+      assert.equal((await fetch(served(`opened/${files.length}`, url))).status, 404);
     });
   }
 });
 
-test('npx paxoscope keeps the files from other sites', () => whileServing(['one.jsonl'], async (url) => {
-  const file = new URL('opened/0', url);
+test('npx paxoscope keeps the files from other sites and other users', () => whileServing(['one.jsonl'], async (url) => {
+  for (const name of ['opened', 'opened/0', `opened/0?token=${'0'.repeat(32)}`, 'launch']) {
+    assert.equal((await fetch(new URL(name, url))).status, 403, name);
+  }
+  const file = served('opened/0', url);
   assert.equal((await fetch(file)).headers.get('access-control-allow-origin'), null);
   const [response] = await once(http.get(file, {headers: {host: 'other.test'}}), 'response');
   assert.equal(response.resume().statusCode, 403);

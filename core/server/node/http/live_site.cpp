@@ -1,7 +1,5 @@
 #include "node/http/live_site.h"
 
-#include <openssl/crypto.h>
-
 #include <algorithm>
 #include <array>
 #include <atomic>
@@ -14,13 +12,12 @@
 #include <optional>
 #include <thread>
 
-#include "base/hash.h"
 #include "base/text.h"
-#include "node/files/records.h"
 #include "node/http/live_page.h"
 #include "node/http/server/http_message.h"
 #include "node/http/shared_bodies.h"
 #include "node/platform/clock.h"
+#include "node/site/access_token.h"
 #include "node/socket/admission.h"
 #include "node/socket/adopt.h"
 
@@ -52,21 +49,6 @@ bool has_query_flag(std::string_view target, std::string_view flag) {
   const size_t query = target.find('?');
   return query != std::string_view::npos &&
          concat("&", target.substr(query + 1), "&").find(concat("&", flag, "&")) != std::string::npos;
-}
-
-/// Returns 128 bits from the system's random source, in hexadecimal.
-std::string draw_token() {
-  return hex16(draw_seed()) + hex16(draw_seed());
-}
-
-/// The comparison takes the same time wherever the first wrong character is.
-bool has_token(std::string_view target, std::string_view token) {
-  constexpr std::string_view kName = "token=";
-  const size_t name = target.find(kName);
-  if (name == std::string_view::npos) return false;
-  std::string_view given = target.substr(name + kName.size());
-  given = given.substr(0, given.find('&'));
-  return given.size() == token.size() && CRYPTO_memcmp(given.data(), token.data(), token.size()) == 0;
 }
 
 /// One connection to a browser. It lives for as long as one of its operations is pending.
@@ -194,7 +176,7 @@ struct LiveSite::State {
     if (request.fetch_mode == "no-cors" || (is_foreign && !allows(request.origin)))
       return connection.respond(text_response(403, "only this cluster's live view may read /live"),
                                 request.head);
-    if (!token.empty() && !has_token(request.target, token))
+    if (cluster.tls && !token.is_in(request.target))
       return connection.respond(
           text_response(403,
                         "this cluster uses TLS; open the URL that paxoscope watch printed, with its token"),
@@ -223,7 +205,7 @@ struct LiveSite::State {
 
   Result<std::filesystem::path> directory;
   WatchOptions cluster;
-  const std::string token = cluster.tls ? draw_token() : "";
+  const AccessToken token;  ///< Required only with TLS.
   size_t max_connections = std::min<size_t>(connection_limits().http, 64);
   std::atomic<size_t> connections = 0, viewers = 0;
   std::mutex mutex;
@@ -247,7 +229,7 @@ bool LiveSite::serves(std::string_view path) {
 }
 
 std::string LiveSite::url_query() const {
-  return state_->token.empty() ? "" : "?token=" + state_->token;
+  return state_->cluster.tls ? state_->token.url_query() : "";
 }
 
 void LiveSite::adopt(int socket, LiveRequest request) {
