@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/ballot.h"
+#include "base/csv.h"
 #include "base/hash.h"
 #include "base/rng.h"
 #include "base/sort_items.h"
@@ -18,6 +19,12 @@ namespace test_base {
 using namespace paxoscope;
 
 TEST_SUITE("base") {
+  TEST_CASE("csv_cell: no formula begins, whichever separator a spreadsheet expects") {
+    CHECK(csv_cell("2021-0042; \"x=1\", -1") == R"("2021-0042; ""x=1"", -1")");
+    CHECK(csv_cell("=1;+1;-1;@A1;＝1;") == R"("'=1;'+1;'-1;'@A1;'＝1;")");
+    CHECK(csv_cell("a; =1;\"=1") == R"("a;' =1;'""=1")");
+    CHECK(csv_cell("a\t=1\n=1\r=1") == "\"a\t'=1\n'=1\r'=1\"");
+  }
   TEST_CASE("Rng: the same seed gives the same numbers, another seed others; a copy goes on alike") {
     Rng a(7), b(7), c(8);
     for (int i = 0; i < 100; ++i) CHECK(a.next() == b.next());

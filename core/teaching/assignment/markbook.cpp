@@ -181,7 +181,7 @@ std::string csv_headings(bool has_notes) {
 std::string csv_row(const Student& student, const MarkedCode* code, std::string_view goal,
                     std::optional<std::string_view> note) {
   using grading::csv_name;
-  std::string text = concat(csv_name(student.name), ",", csv_name(student.number), ",");
+  std::string text = concat(csv_name(student.name), ",", grading::csv_student_number(student.number), ",");
   text += code == nullptr ? concat(",,", goal, ",,,")
                           : concat(code->attempt, ",", code->variant, ",", goal, ",", code->moves, ",",
                                    code->identical_group == 0 ? "" : concat(code->identical_group), ",",

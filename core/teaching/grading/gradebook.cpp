@@ -6,6 +6,7 @@
 
 #include "base/ascii.h"
 #include "base/assert.h"
+#include "base/csv.h"
 #include "base/plain_line.h"
 #include "base/text.h"
 #include "grading/escaped_text.h"
@@ -53,30 +54,20 @@ bool spreadsheet_would_convert(std::string_view name) {
   return starts_with_sign || full_width || has_digit || lower == "true" || lower == "false";
 }
 
-/// Student numbers are matched against class lists, so they get no apostrophe if a spreadsheet keeps them
-/// intact: a short number without a leading zero, or up to two letters and then digits, such as "s0123".
-std::string csv_student_number(const std::string& number) {
-  constexpr size_t kMaxPlainDigits = 11;  // Longer numbers are displayed with an exponent.
-  const size_t letters = number.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ");
-  const bool intact = letters <= 2 && number.find_first_not_of("0123456789", letters) == std::string::npos &&
-                      (letters > 0 || (number.front() != '0' && number.size() <= kMaxPlainDigits));
-  return intact ? number : csv_name(number);
-}
-
-std::string csv_quoted(std::string_view text) {
-  std::string cell = "\"";
-  for (const char c : text) cell.append(c == '"' ? 2 : 1, c);
-  return cell + "\"";
-}
-
 }  // namespace
 
 std::string csv_name(std::string_view name) {
-  return csv_quoted(concat(spreadsheet_would_convert(name) ? "'" : "", name));
+  return csv_cell(concat(spreadsheet_would_convert(name) ? "'" : "", name));
+}
+
+std::string csv_student_number(std::string_view number) {
+  const bool is_plain = !number.empty() && ascii_lowercase(number).find_first_not_of(
+                                               "0123456789abcdefghijklmnopqrstuvwxyz") == std::string::npos;
+  return is_plain ? std::string(number) : csv_cell(number);
 }
 
 std::string csv_note(const UnmarkedEntry& entry) {
-  return csv_quoted(plain_line(entry.message()));  // It never begins with a user's text.
+  return csv_cell(plain_line(entry.message()));
 }
 
 Result<ImportReport> Gradebook::read_codes(std::string_view text) {

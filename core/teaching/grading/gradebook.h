@@ -73,6 +73,8 @@ class Gradebook {
 
 /// Returns `name` as a quoted CSV cell that a spreadsheet keeps as text.
 std::string csv_name(std::string_view name);
+/// Returns a cell with `number` as it is, so that an LMS can match it, unless it could be a formula.
+std::string csv_student_number(std::string_view number);
 /// Returns the entry's message as a quoted CSV cell.
 std::string csv_note(const UnmarkedEntry& entry);
 

@@ -235,7 +235,7 @@ TEST_CASE("mark: a class list may lie among the hand-ins, and only a code that m
   const test::Outcome table = mark("");
   CHECK(table.exit == 0);
   CHECK(table.out.ends_with("1 of 2 students reached the goal. 1 student has no code.\n"));
-  CHECK(mark("--csv").out.ends_with("\"'=Bo\",\"'18\",,,No code,,,,\r\n"));
+  CHECK(mark("--csv").out.ends_with("\"'=Bo\",18,,,No code,,,,\r\n"));
   folder.write("in/late.txt", code_of({"Stranger"}));
   const test::Outcome json = mark("--json");
   CHECK(json.exit == 1);

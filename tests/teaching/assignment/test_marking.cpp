@@ -94,7 +94,7 @@ TEST_CASE("marking: identical solutions are flagged across variants, but not one
   CHECK(groups == std::vector<uint32_t>{1, 1, 0, 0, 0, 0});
   CHECK(student_label(book.marked()[3]) == "Student 3 (3), attempt 2");
   CHECK(book.marked()[3].moves == 5);
-  CHECK(includes(book.csv(), concat("\r\n\"'=1+1\",\"'1\",1,", book.marked()[0].variant, ",Reached,5,1,")));
+  CHECK(includes(book.csv(), concat("\r\n\"'=1+1\",1,1,", book.marked()[0].variant, ",Reached,5,1,")));
 }
 
 TEST_CASE("marking: codes are found in e-mail, and every damaged one is reported") {
@@ -208,7 +208,9 @@ TEST_CASE("mark: it reads a directory tree and names the files that it cannot ma
   CHECK(includes(table.out, "1 of 2 codes reached the goal."));
   CHECK_FALSE(includes(table.out, "\x1b"));
   folder.write("class/essay.pdf", "%PDF");
+  std::filesystem::rename(folder.file("class/a.txt"), folder.file("class/a;=B2;.txt"));
   const test::Outcome csv = test::call(folder, command + " --csv");
+  CHECK(includes(csv.out, "a;'=B2;.txt"));
   CHECK(csv.exit == 1);
   CHECK(test::lines(csv.out) == 4);
   CHECK(includes(csv.err, "essay.pdf: The file has no hand-in code"));

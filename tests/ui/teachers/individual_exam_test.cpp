@@ -90,7 +90,7 @@ TEST_CASE("individual exams: each student is marked against their own questions"
   }
   CHECK(keys.size() >= 4);
   std::string csv = "\xef\xbb\xbfName,Student number,Correct,Questions,Percent,Result,Q1,Q2,Q3\r\n";
-  for (const char* cell : {"1001", "\"'007\"", "s0123", "\"'=1+1\"", "\"'1e5\"", "\"'123456789012\""})
+  for (const char* cell : {"1001", "007", "s0123", "\"'=1+1\"", "1e5", "123456789012"})
     csv += concat("\"Student\",", cell, ",3,3,100,Passed,1,1,1\r\n");
   CHECK(gradebook.csv() == csv);
 }

@@ -4,6 +4,7 @@
 
 #include "analysis/experiment/scripted_experiment.h"
 #include "analysis/sweep/sweep_text.h"
+#include "base/csv.h"
 #include "base/quantity.h"
 #include "base/text.h"
 #include "world/action_text.h"
@@ -154,13 +155,8 @@ std::string curve_csv(std::span<const CurvePoint> points, const CurveQuestions& 
   const auto without_break = [](std::string line) { return line.erase(line.size() - 1); };
   std::string csv = concat(variation_column(points.front().variation), ",", without_break(sweep_csv_header()),
                            ",median_leaderless_ms,median_latency_ms,omitted_actions,ranked_runs");
-  // A question begins with a word of ours, so a spreadsheet never takes it for a formula.
-  for (const StoryOutcome& question : asked.questions) {
-    csv += ",\"";
-    for (const char letter : question_text(question, asked.phrases))
-      csv.append(letter == '"' ? 2 : 1, letter);
-    csv += '"';
-  }
+  for (const StoryOutcome& question : asked.questions)
+    csv += concat(",", csv_cell(question_text(question, asked.phrases)));
   csv += '\n';
   for (const Protocol<Command>* protocol : curve_protocols(points))
     for (const CurvePoint& point : points) {
