@@ -5,6 +5,7 @@ import {say} from './cards.js';
 
 const kMostFrames = 20;
 const kSayMs = 10_000;
+const kLostCodeSayMs = 60_000;
 const kMaxFieldLength = 4096;  // SCORM 1.2 limits cmi.suspend_data and cmi.comments to this many characters.
 const kEnded = ['passed', 'failed', 'completed'];
 
@@ -40,12 +41,34 @@ function choosePassMark(masteryScore, packaged) {
 }
 
 /**
+ * @typedef {object} Lms
+ * @property {(name: string) => string} get
+ * @property {(name: string, value: string | number) => boolean} set returns whether the LMS accepted the value
+ * @property {() => void} commit
+ */
+
+/**
+ * Puts a hand-in code into cmi.comments, and returns whether the LMS has it. Some LMSs replace the field. Others append to it, and
+ * may cut off what exceeds the limit without reporting an error.
+ * @param {Lms} lms
+ * @param {string} code
+ * @returns {boolean}
+ */
+function storeHandIn({get, set}, code) {
+  const earlier = String(get('comments'));
+  if (earlier.includes(code)) return true;
+  if (code.length >= kMaxFieldLength || !set('comments', `${code} `)) return false;
+  return earlier.length + code.length < kMaxFieldLength || String(get('comments')).includes(code);
+}
+
+/**
  * Returns a function that saves an assignment's moves, and reports its result once it has been handed in.
  * @param {{assignment: () => ?{code: string, handedIn: string, reached: boolean}}} app
- * @param {{get: (name: string) => string, set: (name: string, value: string | number) => void, commit: () => void}} lms
+ * @param {Lms} lms
  * @returns {() => void}
  */
-function assignmentReporter(app, {get, set, commit}) {
+function assignmentReporter(app, lms) {
+  const {get, set, commit} = lms;
   let saved = '';
   let reported = '';
   return () => {
@@ -59,8 +82,9 @@ function assignmentReporter(app, {get, set, commit}) {
       set('core.score.max', 100);
       set('core.score.raw', reached ? 100 : 0);
       set('core.lesson_status', reached ? 'passed' : 'failed');
-      // An LMS may append to the comments instead of replacing them.
-      if (String(get('comments')).length + handedIn.length < kMaxFieldLength) set('comments', `${handedIn} `);
+      if (!storeHandIn(lms, handedIn)) {
+        say('The LMS could not store your hand-in code. Save the code and send it to your teacher.', kLostCodeSayMs);
+      }
     }
     saved = code;
     reported = handedIn;
@@ -101,7 +125,7 @@ export function joinCourse(app) {
   const began = performance.now();
   api.LMSInitialize('');
   const get = (name) => api.LMSGetValue(`cmi.${name}`);
-  const set = (name, value) => api.LMSSetValue(`cmi.${name}`, String(value));
+  const set = (name, value) => String(api.LMSSetValue(`cmi.${name}`, String(value))) === 'true';
   // A new attempt at an exam with individual questions starts from the student's ID.
   const memo = get('suspend_data') || (/\/exam-[^/]*-individual-/.test(opens) ? `student:${get('core.student_id')}` : '');
   const passedAt = choosePassMark(get('student_data.mastery_score'), passMark);

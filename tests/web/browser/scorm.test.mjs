@@ -79,6 +79,13 @@ async function withCourseSystem(folder, body) {
           await clickButton(frame, name);  // The iframe fills the window, so their coordinates are the same.
           await rest();
         },
+        note: () => frame.locator('#note').textContent(),
+        /** Makes the LMS append to cmi.comments, and silently cut off what exceeds the limit. */
+        appendComments: () => page.evaluate(() => {
+          const set = window.API.LMSSetValue.bind(window.API);
+          window.API.LMSSetValue = (name, value) =>
+            set(name, name === 'cmi.comments' ? (window.API.cmi.comments + value).slice(0, 4096) : value);
+        }),
         status: () => page.evaluate(() => window.reportedStatus),
         /** Resolves to what the course system has once this holds. */
         told: (holds) => until(async () => { const all = await arrived(); return all && holds(all) && all; }, 'it is reported'),
@@ -247,6 +254,16 @@ test('an assignment in an LMS knows the student, resumes, and reports its result
     for (const name of ['Keep working', 'Undo the last action', 'Hand in']) await second.press(name);
     const {core} = await second.leave();
     assert.deepEqual([core.lesson_status, core.score.raw], ['passed', '100']);
+
+    for (const appends of [false, true]) {
+      const full = await open({core: student, comments: 'x'.repeat(4090)});
+      if (appends) await full.appendComments();
+      await full.press('Time out: A\'s election timer');
+      await full.press('Hand in');
+      const isWarned = (await full.note()).includes('could not store your hand-in code');
+      const isStored = /PXA1\.[\w-]+\.\w{8}/.test((await full.leave()).comments);
+      assert.deepEqual({isWarned, isStored}, {isWarned: appends, isStored: !appends});
+    }
   }));
 });
 
