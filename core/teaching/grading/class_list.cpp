@@ -365,8 +365,10 @@ Result<std::vector<Field>> fields_in(const Row& row) {
   std::vector<Field> fields;
   size_t names = 0;
   for (const std::string& cell : row.cells) {
-    const bool is_id =
-        cell.find(' ') == std::string::npos && std::any_of(cell.begin(), cell.end(), is_ascii_digit);
+    // A spreadsheet may group a number's digits with spaces.
+    const bool is_one_word =
+        cell.find(' ') == std::string::npos || cell.find_first_not_of("0123456789 ") == std::string::npos;
+    const bool is_id = is_one_word && std::any_of(cell.begin(), cell.end(), is_ascii_digit);
     const bool is_address =
         cell.find('@') != std::string::npos && cell.find_first_of(" <(", 1) == std::string::npos;
     fields.push_back(!has_content(cell) || is_address ? Field::other : is_id ? Field::id : Field::name);
@@ -411,6 +413,12 @@ ListedStudent student_in(const Row& row, const std::vector<Field>& fields) {
     }
   student.name_words = comparable_words(student.name);
   return student;
+}
+
+/// Returns whether `number` is one such as "2.021E+11", which is how a spreadsheet saves a long number.
+bool has_exponent(std::string_view number) {
+  return number.find("E+") != std::string_view::npos &&
+         number.find_first_not_of("0123456789.,E+") == std::string_view::npos;
 }
 
 Result<void> check_distinct(const std::vector<ListedStudent>& students) {
@@ -511,6 +519,11 @@ Result<std::vector<ListedStudent>> read_class_list(std::string_view text) {
                                                " has a digit, so it could be an ID without a name. Add the "
                                                "name, or begin the list with the heading Name.")
                                       : "The row has no name. Add it, or remove the row.");
+    if (has_exponent(student.number))
+      return refuse_row(row.line,
+                        concat("The number ", quote(student.number),
+                               " may have lost digits in a spreadsheet. Import that column as text, "
+                               "and save the list again."));
     if (students.size() == kMaxStudents)
       return fail(concat("A class list can have at most ", kMaxStudents, " students."));
     students.push_back(std::move(student));

@@ -55,6 +55,12 @@ TEST_CASE("class list: names and tables are read as spreadsheets and LMSs save t
   CHECK(students_in("Name\nLi, Anna\n\"Ek, \"\"Bo\"\"\"") == "Li, Anna=; Ek, \"Bo\"=");
 }
 
+TEST_CASE("class list: a number that a spreadsheet has formatted is not misread") {
+  CHECK(students_in("Anna Li;1 017\nBo Ek;1 018") == "Anna Li=1 017; Bo Ek=1 018");
+  for (const std::string text : {"Name,ID\nAnna Li,2.021E+11", "Bo Ek;18\nAnna Li;2,021E+11"})
+    CHECK_MESSAGE(students_in(text).find("may have lost digits") != std::string::npos, text);
+}
+
 TEST_CASE("class list: an ID or an address on a student's line is no part of the name") {
   for (const std::string text :
        {"Anna Li (s117)\nBo Ek [s118]", "s117 Anna Li\ns118 Bo Ek", "Name\nAnna Li - s117\nBo Ek - s118",
