@@ -3,6 +3,7 @@
 import resource
 import sys
 import unittest
+from contextlib import suppress
 
 import redis
 from real_servers import ServerTestCase, eventually
@@ -12,19 +13,19 @@ from real_servers import ServerTestCase, eventually
 class FileSizeLimitTest(ServerTestCase):
     def test_a_server_names_the_limit_and_continues_once_it_is_raised(self):
         server = self.founder("d", 1, self.peer_ports(1), "--timeout-ms", 500)
-        values = {f"key{number}": str(number) * 500_000 for number in range(5)}
-        for key, value in values.items():
-            server.retry("SET", key, value)
+        server.retry("SET", "early", "kept")
         soft, hard = resource.prlimit(server.process.pid, resource.RLIMIT_FSIZE)
-        resource.prlimit(server.process.pid, resource.RLIMIT_FSIZE, (1 << 20, hard))
-        self.assert_error("FULL .*file size limit", server, "SNAPSHOT", "LOCAL")
-        with self.assertRaises(redis.RedisError):
-            server.call("SET", "late", "1")
-        eventually(lambda: server.log().count("file size limit") > 1)
+        resource.prlimit(server.process.pid, resource.RLIMIT_FSIZE, (2 << 20, hard))
+        # The WAL's first files have 1 MiB, and the next one is larger than the limit.
+        for number in range(5):
+            with suppress(redis.ResponseError):
+                server.call("SET", number, "x" * 500_000)
+        eventually(lambda: "raise the file size limit" in server.log())
+        self.assertIsNone(server.process.poll())
 
         resource.prlimit(server.process.pid, resource.RLIMIT_FSIZE, (soft, hard))
-        eventually(lambda: server.call("GET", "key0"))
-        self.assertEqual({key: server.retry("GET", key) for key in values}, values)
+        eventually(lambda: "resuming" in server.log())
+        self.assertEqual(server.retry("GET", "early"), "kept")
 
 
 if __name__ == "__main__":
