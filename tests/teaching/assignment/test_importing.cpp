@@ -25,7 +25,8 @@ std::string with_codes(std::string text) {
 
 /// Returns what the CSV export says about each row: "1 2 Rejected:Kim" has two results, and one problem.
 std::string account_in(const std::string& csv) {
-  static const std::regex row(R"re(\n"'?([^"]*)",(?:"'(\d+)"|,+(Rejected|Duplicate)))re");
+  // Only an assignment's result has a student number, and later a quoted file name.
+  static const std::regex row(R"re(\n"'?([^"]*)",(?:(\d+),[^"\n]*"|,+(Rejected|Duplicate)))re");
   std::string account;
   for (std::sregex_iterator match(csv.begin(), csv.end(), row), end; match != end; ++match)
     account += concat(account.empty() ? "" : " ",
