@@ -109,6 +109,8 @@ class MachineDriver {
                                                        std::chrono::milliseconds election_timeout,
                                                        StateMachine<T>& machine, Settings settings,
                                                        Options options) {
+    if (const Result<void> empty = paxoscope::detail::EmptyStateCheck::check(machine); !empty)
+      return tl::unexpected<Error>(empty.error());
     std::unique_ptr<MachineDriver> driver(
         new MachineDriver(machine, config.pid, settings.snapshot_after_bytes));
     detail::MachineRunner<T>& runner = driver->runner_;

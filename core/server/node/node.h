@@ -23,6 +23,7 @@
 #include "node/awaitable.h"
 #include "node/awaited_temporary.h"
 #include "node/address.h"
+#include "node/empty_state_check.h"
 #include "node/node_metrics.h"
 #include "node/storage.h"
 #include "node/whole_state.h"
@@ -63,6 +64,10 @@ class StateMachine {
   /// Lets a derived class default its operator==, which would otherwise be deleted. It compares no derived class itself.
   template <std::same_as<StateMachine> Base>
   friend bool operator==(const Base& /*one*/, const Base& /*other*/) { return true; }
+
+ private:
+  friend detail::EmptyStateCheck;
+  detail::EmptyStateCheck empty_state_check_;
 };
 
 /// How a proposal or a read ended.
@@ -275,6 +280,8 @@ class Node {
   /// `storage` null: files, in the folder that the options name.
   static Result<std::unique_ptr<Node>, NodeFailure> open(NodeCore::Protocols protocols, const NodeOptions& options,
                                                          StateMachine<T>& machine, std::unique_ptr<Storage> storage = nullptr) {
+    if (const Result<void> empty = detail::EmptyStateCheck::check(machine); !empty)
+      return tl::unexpected<NodeFailure>({empty.error().text});
     std::unique_ptr<Node> node(new Node(machine));
     auto core = NodeCore::open(protocols, options, node->machine_, std::move(storage));
     if (!core) return tl::unexpected<NodeFailure>(core.error());
