@@ -1,5 +1,5 @@
 // A replica's life in one class: an external election, a proposal and a reconfiguration. Replica 2 is shown;
-// its peers run in the same process, and replica 3 has crashed.
+// its peers run in the same process.
 #include <paxoscope/library/paxos.h>
 
 #include <iostream>
@@ -17,6 +17,7 @@ class Network {
  public:
   Network() {
     replicas_.emplace(1, Paxos<Bytes>::with(1, 1, {2, 3}, {}).value());
+    replicas_.emplace(3, Paxos<Bytes>::with(1, 3, {1, 2}, {}).value());
     replicas_.emplace(4, Paxos<Bytes>::spare(4, {}).value());
   }
 

@@ -1,6 +1,8 @@
 // Drivers in one process that can start late, stop and start again.
 #pragma once
 
+#include <doctest/doctest.h>
+
 #include <map>
 #include <memory>
 #include <mutex>
@@ -46,6 +48,11 @@ class DriverNetwork {
   template <class Start>
   DriverType& start(ServerId id, Start start_driver) {
     return add(id, start_driver(config_of(id), {}, kTimeout, {.send = sender()}, {}).value());
+  }
+  /// Lets servers 1 and 2 found the cluster while server 3 is not running.
+  template <class Log>
+  static void found_without_third(Log& log) {
+    REQUIRE(log.post([](auto& replica) { CHECK(replica.found_without({3})); }));
   }
   void stop(ServerId id) {
     std::unique_lock lock(mutex_);

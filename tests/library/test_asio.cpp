@@ -58,7 +58,7 @@ TEST_SUITE("library") {
     DriverNetwork<Log> network;
     const AppendFuture future = network.start(1, Log::start).append({"a", 1});
     CHECK(race(context, future, 100ms) == 0);
-    network.start(2, Log::start);
+    for (const ServerId id : {2U, 3U}) network.start(id, Log::start);
     CHECK(race(context, future, 1h) == 1);
   }
 
@@ -72,7 +72,7 @@ TEST_SUITE("library") {
     ::asio::io_context context;
     DriverNetwork<Log> network;
     Log& log = network.start(1, Log::start);
-    network.start(2, Log::start);
+    for (const ServerId id : {2U, 3U}) network.start(id, Log::start);
     for (LogIndex index = 1; index <= 100; ++index) {
       const AppendFuture future = log.append({"a", index});
       const LogIndex seen = race(context, future, std::chrono::milliseconds(index % 2));

@@ -138,6 +138,9 @@ TEST_SUITE("library") {
     reconfigure(cluster, {1, 2});
     decide(cluster, "b");
     for (const ServerId pid : {1, 2}) REQUIRE(cluster.at(pid).snapshot());
+    // The probes of a refused proposal let the spare complete its handshakes while its disk still works.
+    for (const ServerId pid : {1, 2}) REQUIRE_FALSE(cluster.at(pid).propose_reconfiguration({4}));
+    cluster.run();
     cluster.stalled_disks = server_bit(4);
     reconfigure(cluster, {1, 2, 4});
     REQUIRE(cluster.at(4).configuration() == 3);

@@ -48,7 +48,7 @@ TEST_SUITE("library") {
     CHECK(resumed.thread != std::this_thread::get_id());
     CHECK(future.until(source.get_token()).wait().state == FutureState::unknown);
 
-    network.start(2, Log::start);
+    for (const ServerId id : {2U, 3U}) network.start(id, Log::start);
     CHECK(future.wait().index == 1);
     CHECK(future.until(began, source.get_token()).wait().state == FutureState::resolved);
   }

@@ -7,6 +7,7 @@
 
 #include "library/driver.h"
 #include "node/storage_file/storage_file.h"
+#include "tests/library/driver_network.h"
 #include "tests/library/key_value.h"
 #include "tests/server/process/processes.h"
 
@@ -65,14 +66,15 @@ class DiskThread {
 
 TEST_SUITE("library") {
   TEST_CASE("a refusal that no retry can overcome is not reported as cancelled") {
-    const auto log = start({}, {});
+    DriverNetwork<Log> network;
+    const auto config = omnipaxos::Config::with(1, 1, {}).value();
+    Log* const log = &network.add(1, Log::start(config, {}, 20ms, {.send = network.sender()}).value());
     CHECK(log->reconfigure({1, 1}).wait().state == FutureState::refused);
     CHECK(log->reconfigure({}).wait().state == FutureState::refused);
     SUBCASE("the server was removed") {
-      REQUIRE(test::eventually([&] {
-        log->receive(to_bytes(omnipaxos::Message<KeyValue>(2, 1, 1, omnipaxos::HeartbeatReply{})));
-        return log->reconfigure({2}).wait_for(test::kBound).state == FutureState::resolved;
-      }));
+      network.start(2, Log::start_spare);
+      REQUIRE(test::eventually(
+          [&] { return log->reconfigure({2}).wait_for(test::kBound).state == FutureState::resolved; }));
     }
     SUBCASE("the driver has stopped") {
       REQUIRE(log->stop());

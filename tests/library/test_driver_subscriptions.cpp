@@ -20,7 +20,7 @@ TEST_SUITE("library") {
     std::string early, late, resumed, once, compacted;
     DriverNetwork<Log> network;
     Log& log = network.start(1, Log::start);
-    network.start(2, Log::start);
+    for (const ServerId id : {2U, 3U}) network.start(id, Log::start);
     omnipaxos::Subscription first = log.subscribe(writing_to(early));
     log.append({"a", 1});
     log.append({"b", 1}).wait();

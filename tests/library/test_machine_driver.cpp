@@ -160,6 +160,7 @@ TEST_SUITE("library") {
   TEST_CASE("snapshots keep the log short, and reach a restarted, a lagging and a new server") {
     SumCluster cluster(400);
     Counting& driver = cluster.start(1);
+    DriverNetwork<Counting>::found_without_third(driver.log());
     for (const ServerId id : {2U, 4U}) cluster.start(id);
     for (size_t i = 0; i < 100; ++i) REQUIRE(driver.append(1).wait().state == FutureState::resolved);
     cluster.stop(2);
@@ -185,6 +186,7 @@ TEST_SUITE("library") {
     SumCluster cluster(400);
     for (size_t round = 0; round < 12; ++round) {
       Counting& driver = cluster.start(1);
+      DriverNetwork<Counting>::found_without_third(driver.log());
       cluster.start(2);
       for (size_t i = 0; i < 4; ++i) REQUIRE(driver.append(1).wait().state == FutureState::resolved);
     }

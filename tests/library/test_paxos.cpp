@@ -400,7 +400,7 @@ TEST_SUITE("library") {
       }
     }
     const std::string expected = cluster.fetch(1), bytes = read_file(path);
-    CHECK(bytes.starts_with("paxoscope storage 4\n"));
+    CHECK(bytes.starts_with("paxoscope storage 5\n"));
     cluster.start(1, File::open(path)->storage());
     CHECK(cluster.fetch(1) == expected);
     CHECK(error_of(native::StorageFile<char>::open(path)).find("different entry type") != std::string::npos);

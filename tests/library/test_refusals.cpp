@@ -114,6 +114,7 @@ TEST_SUITE("library") {
 
   TEST_CASE("a reconfiguration is refused until a quorum of its members has answered") {
     CheckedCluster cluster;
+    cluster.run();
     cluster.isolated = server_bit(3) | server_bit(4) | server_bit(5);
     cluster.run();
     Server& leader = cluster.at(1);

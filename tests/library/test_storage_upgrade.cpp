@@ -154,6 +154,23 @@ TEST_SUITE("library") {
     check_compacted(file->storage());
   }
 
+  TEST_CASE("a replica starts from a storage file of 0.7.0, which then keeps its new identity") {
+    using File = native::StorageFile<KeyValue>;
+    const StoredFile stored(source_text("tests/compat/b8a68595/storage-compacted.bin"));
+    std::string identity;
+    {
+      File file = File::open(stored.path).value();
+      const auto replica = omnipaxos::Paxos<KeyValue>::with(1, 2, {}, file.storage()).value();
+      identity = replica.values().identity;
+      REQUIRE(file.write(replica.storage()));
+    }
+    const File file = File::open(stored.path).value();
+    CHECK(read_file(stored.path).starts_with(File::kMark));
+    CHECK_FALSE(identity.empty());
+    CHECK(file.storage().state.values().identity == identity);
+    CHECK(file.storage().log.at(4).key == "d");
+  }
+
   TEST_CASE("trivially copyable entries keep their values, although `fields` has another order") {
     using File = native::StorageFile<compat::Booking>;
     std::string release;
@@ -184,14 +201,14 @@ TEST_SUITE("library") {
     omnipaxos::Storage<KeyValue> storage;
     for (const std::string& record : records) {
       const auto changes = from_bytes<omnipaxos::StorageChanges<KeyValue>>(record).value();
-      CHECK(to_bytes(changes) == "PSC\2" + record);
+      CHECK(to_bytes(changes) == "PSC\3" + record);
       REQUIRE(changes.apply_to(storage));
     }
     check_compacted(storage);
   }
 
   TEST_CASE(
-      "marked StorageChanges records of 0.3.0 or later add up to the same storage, and keep their bytes") {
+      "marked StorageChanges records of 0.3.0 or later add up to the same storage, and get the new mark") {
     std::string release;
     SUBCASE("0.3.0") release = "4b5bd5d4";
     SUBCASE("0.4.0") release = "a58d9801";
@@ -204,7 +221,7 @@ TEST_SUITE("library") {
     for (const std::string& record : records) {
       CHECK(record.starts_with("PSC\2"));
       const auto changes = from_bytes<omnipaxos::StorageChanges<KeyValue>>(record).value();
-      CHECK(to_bytes(changes) == record);
+      CHECK(to_bytes(changes) == "PSC\3" + record.substr(4));
       REQUIRE(changes.apply_to(storage));
     }
     check_compacted(storage);
@@ -251,8 +268,8 @@ TEST_SUITE("library") {
     }
     check_compacted(storage);
 
-    const std::string later = "PSC\3" + records.front();
-    CHECK(from_bytes<Changes>(later).error().text.starts_with("this journal record has format version 3,"));
+    const std::string later = "PSC\4" + records.front();
+    CHECK(from_bytes<Changes>(later).error().text.starts_with("this journal record has format version 4,"));
     CHECK_FALSE(from_bytes<std::vector<Changes>>(to_bytes(uint32_t{1}) + later));
     CHECK_FALSE(from_bytes<Changes>("PSC"));
   }
@@ -306,7 +323,7 @@ TEST_SUITE("library") {
   }
 
   TEST_CASE("a storage file of a later format is refused and left unchanged") {
-    const std::string bytes = "paxoscope storage 5\n" + fixture("94a3fe2").substr(CharFile::kMark.size());
+    const std::string bytes = "paxoscope storage 7\n" + fixture("94a3fe2").substr(CharFile::kMark.size());
     const StoredFile stored(bytes);
     CHECK(CharFile::open(stored.path).error().text.find("does not recognize") != std::string::npos);
     CHECK(read_file(stored.path) == bytes);

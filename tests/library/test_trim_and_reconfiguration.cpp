@@ -80,7 +80,10 @@ TEST_SUITE("library") {
     REQUIRE(cluster.reconfigure(1, {1, 2}));
     cluster.run();
     cluster.restart(3);
-    cluster.deliver({1, 3, 1, omnipaxos::HeartbeatRequest{}});
+    for (int attempt = 0; attempt < 2; ++attempt) {  // The first one only starts a handshake.
+      cluster.deliver({1, 3, 1, omnipaxos::HeartbeatRequest{}});
+      cluster.run(3);
+    }
     CHECK_FALSE(cluster.at(3).check_delivery());
     cluster.at(3).resume_after(1);
     CHECK(cluster.at(3).get_decided_entries().size() == 2);

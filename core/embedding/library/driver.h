@@ -52,8 +52,9 @@ class Driver {
     /// Persists what has changed since the previous write, on any thread, and calls `done` then or later. The
     /// next write starts only after that. Asynchronous storage needs either this callback or `write`.
     std::function<void(StorageChanges<T> changes, WriteDone done)> write_changes = {};
-    /// Reports the failed write that stops the driver, before the remaining futures complete. It also
-    /// reports once if Paxos::check_delivery() fails, which stops a member but not a removed server.
+    /// Reports a failed write or Paxos::check_identity(), which stop the driver, before the remaining futures
+    /// complete. It also reports once if Paxos::check_delivery() fails, which stops a member but not a
+    /// removed server.
     std::function<void(const Error&)> error = {};
     /// `decided` starts after this index, which the application applied before a restart. If it is not set,
     /// a stored log is delivered after the first post() or proposal, or after one election timeout, so that
@@ -378,6 +379,7 @@ class Driver {
     Clock::time_point last = Clock::now();
     while (!stopped_) {
       async_.pump();
+      if (health_) stop_on_error(async_.server().check_identity());
       if (last >= first_delivery_) deliver();
       if (leader_changed_)
         if (const std::optional<Leader> leader = async_.server().take_leader_change())

@@ -9,6 +9,8 @@
 #include <vector>
 
 #include "library/decided.h"
+#include "library/greeting_message.h"
+#include "library/handshakes.h"
 #include "library/log_file.h"
 #include "library/reachability.h"
 #include "library/relayed_entries.h"
@@ -38,11 +40,12 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
 
   /// Creates replica `pid` of configuration `config_id`. `peers` are the other members. Storage that was used
   /// before makes this a restart, in the configuration that the storage records. Fails if the storage belongs
-  /// to another server, or records other members. With an empty storage, `config_id` must be 1; a server that
-  /// joins later starts with spare().
+  /// to another server, or records other members or quorum sizes. With an empty storage, `config_id` must be
+  /// 1; a server that joins later starts with spare().
   ///
-  /// `skip_prepare_use_leader` names the first leader, and must be the same on all members. Diagnostics go to
-  /// `logger`, which must outlive the replica, or else to the file `log_file_path`.
+  /// A new cluster decides nothing until all of its founders have met and agree on the members, the quorum
+  /// sizes and `skip_prepare_use_leader`, which names the first leader. See check_identity(). Diagnostics go
+  /// to `logger`, which must outlive the replica, or else to the file `log_file_path`.
   static Result<Paxos> with(ConfigurationId config_id, ServerId pid, std::vector<ServerId> peers,
                             StorageType storage, const std::optional<Ballot>& skip_prepare_use_leader = {},
                             Logger* logger = nullptr, std::string log_file_path = {}) {
@@ -108,33 +111,76 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
 
   /// Lets time pass.
   void tick(uint32_t ticks = 1) {
-    Base::tick(ticks);
-    reachability_.tick(ticks);
+    if (handshakes_.is_running()) Base::tick(ticks);
+    tick_handshakes(ticks);
   }
+  /// Returns the number of ticks until a timer expires.
+  [[nodiscard]] uint32_t ticks_to_next_timer() const {
+    const uint32_t greeting = handshakes_.ticks_to_period_end();
+    return handshakes_.is_running() ? std::min(greeting, Base::ticks_to_next_timer()) : greeting;
+  }
+  /// Lets fewer ticks pass than ticks_to_next_timer().
   void pass_quiet_ticks(uint32_t ticks) {
-    Base::pass_quiet_ticks(ticks);
-    reachability_.tick(ticks);
+    if (handshakes_.is_running()) Base::pass_quiet_ticks(ticks);
+    tick_handshakes(ticks);
+  }
+
+  /// Fails once this replica has stopped, because its peers have other settings or know it with another
+  /// storage. The error says what to do. The replica then decides nothing, and refuses proposals.
+  [[nodiscard]] Result<void> check_identity() const {
+    if (handshakes_.failure()) return tl::unexpected<Error>(*handshakes_.failure());
+    return {};
+  }
+
+  /// Returns the founders that a new cluster is still waiting for. It is empty once the cluster is founded.
+  [[nodiscard]] std::vector<ServerId> missing_founders() const {
+    std::vector<ServerId> missing;
+    for (const ServerId founder : servers_in(handshakes_.missing_founders())) missing.push_back(founder);
+    return missing;
+  }
+
+  /// Founds a new cluster without waiting for the founders in `absent`, which may arrive later. Call it only
+  /// if the cluster has never run, because only those founders might know otherwise. Fails if the others are
+  /// not a quorum, and does nothing in a cluster that is founded.
+  Result<void> found_without(const std::vector<ServerId>& absent) {
+    return member_set(absent)
+        .and_then([this](ServerSet servers) { return handshakes_.found_without(servers); })
+        .map([this](bool is_founded) {
+          if (is_founded) store_identity();
+        });
+  }
+
+  /// Tries to make this replica the leader. Fails unless it reaches a quorum.
+  Result<void> take_over() {
+    if (handshakes_.is_running()) return Base::take_over();
+    return check_identity().and_then([]() -> Result<void> {
+      return fail("this server cannot take over, because its cluster is not founded yet");
+    });
+  }
+
+  /// Proposes an entry, and returns the number of its future. It stays pending until there is a leader.
+  Result<uint64_t, ProposeError<T>> propose_normal(const T& entry) {
+    if (handshakes_.failure()) [[unlikely]]
+      return fail_proposal(entry, handshakes_.failure()->text);
+    return Base::propose_normal(entry);
   }
 
   /// Handles a message from another replica.
   void handle(const MessageType& message) {
-    if (message.to == this->config().pid) reachability_.record_message(message.from);
+    if (!admit(message)) return;
     if (message.configuration == detail::kProbeConfiguration) return answer_probe(message);
     trace_state();
-    if (tracer_ && message.to == this->config().pid) tracer_->report_message(message);
+    if (tracer_) tracer_->report_message(message);
     if (may_compact(message.body)) buffer_decided();
     Base::handle(message);
     trace_state();
     if (std::holds_alternative<Segment<T>>(message.body) && skips_stop_sign())
       snapshot_write_ = this->written();
-    if (const auto* request = std::get_if<SegmentRequest>(&message.body);
-        request != nullptr && message.to == this->config().pid)
+    if (const auto* request = std::get_if<SegmentRequest>(&message.body))
       answer_if_lacking(message.from, *request);
     // A gap that it got as a removed server must be found before it may become a member again.
     if (this->instance() == nullptr && is_trimmed(this->storage().snapshot)) buffer_decided();
-    if (message.to != this->config().pid || message.configuration != this->configuration() ||
-        this->instance() == nullptr)
-      return;
+    if (message.configuration != this->configuration() || this->instance() == nullptr) return;
     if (std::holds_alternative<Report>(message.body)) {
       fetch_reported_entries(message.from);
     } else if (const auto* request = std::get_if<SegmentRequest>(&message.body)) {
@@ -155,7 +201,7 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     undelivered_.clear();
     std::erase_if(into, [this](const Settled& settled) {
       const bool early =
-          settled.outcome == Outcome::resolved && (settled.index > deliverable() || awaits_snapshot_write());
+          settled.outcome == Outcome::resolved && (settled.index > deliverable() || withholds_entries());
       if (early) undelivered_.push_back(settled);
       return early;
     });
@@ -257,7 +303,7 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     const size_t first = out.size();
     for (MessageType& message : outgoing_) out.push_back(std::move(message));
     outgoing_.clear();
-    Base::take_outgoing(out);
+    if (handshakes_.is_running()) Base::take_outgoing(out);
     if (this->instance() != nullptr) relayed_.request(position(), out);
     trace_state();
     for (size_t i = first; tracer_ && i < out.size(); ++i) tracer_->report_message(out[i]);
@@ -266,12 +312,13 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
       out.emplace_back(this->config().pid, server, detail::kProbeConfiguration, HeartbeatRequest{});
     for (const ServerId server : servers_in(std::exchange(probed_by_, 0)))
       out.emplace_back(this->config().pid, server, detail::kProbeConfiguration, HeartbeatReply{});
+    pass_handshakes(out, first);
   }
 
   /// Returns what has been decided since the last call. Indexes strictly increase, across reconfigurations
   /// and compaction. Call it regularly: entries stay in memory until it has returned them.
   std::vector<Decided<T>> get_decided_entries() {
-    if (awaits_snapshot_write()) return {};
+    if (withholds_entries()) return {};
     buffer_decided();
     if (buffered_gap_end() != 0) return {};
     returned_ = cursor_;
@@ -318,9 +365,15 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   template <class, class, class>
   friend class Driver;
 
-  Paxos(Base service, std::shared_ptr<Logger> log_file)
+  /// At most this many messages wait for a handshake.
+  static constexpr size_t kMaxHeldMessages = 1024;
+
+  Paxos(Base service, std::shared_ptr<Logger> log_file, detail::StorageIdentity identity)
       : Base(std::move(service)),
         log_file_(std::move(log_file)),
+        handshakes_(std::move(identity), this->values().members, this->config().election_ticks,
+                    this->config().logger),
+        identity_write_(this->written()),
         // A new cluster may be reconfigured before its first heartbeats. Its members have just been listed.
         reachability_(this->config().pid, 2 * this->config().election_ticks,
                       this->values().incarnation == 1 ? this->values().members : 0) {
@@ -330,29 +383,75 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   static Result<Paxos> start(Config config, bool member, StorageType storage, const Options& options) {
     if (Result<void> valid = validate(config); !valid) return tl::unexpected<Error>(valid.error());
     if (Result<void> own = storage.owner.claim(config.pid); !own) return tl::unexpected<Error>(own.error());
-    if (member && !is_same_cluster(config, storage.state.values()))
-      return fail(concat("this storage belongs to a cluster with the members ",
-                         detail::list_servers(storage.state.values().members), ", but server ", config.pid,
-                         " was started with other members; correct its peers, or give it its own storage"));
+    Result<detail::StorageIdentity> identity =
+        detail::identity_at_start(config, member, storage.state.values());
+    if (!identity) return tl::unexpected<Error>(identity.error());
+    // Only a stop-sign sets the quorum sizes of a later configuration, so that all its members have the same.
+    if (config.configuration != 1) config.read_quorum = config.write_quorum = 0;
     Result<std::unique_ptr<Logger>> log_file = open_log_file(config);
     if (!log_file) return tl::unexpected<Error>(log_file.error());
     config.explain = false;
     config.snapshots_skip_stop_signs = true;
+    storage.state.edit().identity = to_bytes(*identity);  // The start's write includes it.
     Result<Base> service = Base::with(config, member, std::move(storage), options);
     if (!service) return tl::unexpected<Error>(service.error());
-    return Paxos(std::move(*service), std::move(*log_file));
+    return Paxos(std::move(*service), std::move(*log_file), std::move(*identity));
   }
 
-  /// Returns false if `config` contradicts the stored configurations. It may name any of them, or a later
-  /// one, which was decided while this server was down.
-  static bool is_same_cluster(const Config& config, const PaxosValues& stored) {
-    const ConfigurationId newest = stored.sealed.empty() ? stored.configuration : stored.sealed.back().id + 1;
-    if (stored.members == 0 || config.configuration > newest) return true;
-    ServerSet members = server_bit(config.pid);
-    for (const ServerId peer : config.peers) members |= server_bit(peer);
-    return members == stored.members || (stored.stop && members == stored.stop->members) ||
-           std::any_of(stored.sealed.begin(), stored.sealed.end(),
-                       [members](const SealedConfiguration& sealed) { return sealed.members == members; });
+  detail::Handshakes::Progress progress() const {
+    return {this->values().members, this->decided_index(),
+            this->instance() != nullptr ? this->instance()->paxos().durable_decided() : 0};
+  }
+
+  void store_identity() {
+    this->storage().state.edit().identity = to_bytes(handshakes_.identity());
+    identity_write_ = this->storage().commit();
+  }
+
+  /// Handles a greeting. Returns true for any other message that may pass.
+  bool admit(const MessageType& message) {
+    if (message.to != this->config().pid || message.from == 0 || message.from > kMaxServerId) return false;
+    const bool is_greeting = message.configuration == detail::kProbeConfiguration &&
+                             std::holds_alternative<Forward<T>>(message.body);
+    if (is_greeting) {
+      const std::optional<detail::Greeting> greeting = detail::greeting_in(message);
+      if (greeting && handshakes_.handle(*greeting, progress())) store_identity();
+    }
+    if (!handshakes_.may_receive(message.from)) {
+      if (!is_greeting) handshakes_.request(message.from);
+      return false;
+    }
+    reachability_.record_message(message.from);
+    return !is_greeting;
+  }
+
+  /// Holds back the messages from `out[first]` on that need a handshake first. Puts the greetings, and the
+  /// messages that were held back until now, before the others.
+  void pass_handshakes(std::vector<MessageType>& out, size_t first) {
+    const auto must_wait = [this](const MessageType& one) {
+      return !contains(handshakes_.receivers(), one.to);
+    };
+    const auto begin = [&] { return out.begin() + static_cast<std::ptrdiff_t>(first); };
+    if (!handshakes_.has_greetings() && std::none_of(begin(), out.end(), must_wait)) return;
+    for (auto message = begin(); message != out.end(); ++message) {
+      if (must_wait(*message)) handshakes_.request(message->to);
+      held_.push_back(std::move(*message));
+    }
+    out.erase(begin(), out.end());
+    if (this->storage().state.durable() >= identity_write_)
+      for (const auto& [to, greeting] : handshakes_.take_greetings(progress()))
+        out.push_back(detail::greeting_message<T>(to, greeting));
+    for (MessageType& message : std::exchange(held_, {}))
+      if (!must_wait(message))
+        out.push_back(std::move(message));
+      else if (held_.size() < kMaxHeldMessages)
+        held_.push_back(std::move(message));
+  }
+
+  void tick_handshakes(uint32_t ticks) {
+    reachability_.tick(ticks);
+    // The protocol resends what a peer still needs.
+    if (handshakes_.tick(ticks, progress())) held_.clear();
   }
 
   /// Fails if too few of `members` are reachable. It passes a stop-sign that Service refuses anyway, because
@@ -360,6 +459,7 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   Result<void> check_new_quorum(ServerSet members, ServerId first_leader, const std::string& metadata,
                                 const ConfigurationOptions& options) {
     const Ballot named{first_leader != 0 ? 1U : 0U, 0, first_leader};
+    if (Result<void> running = check_identity(); !running) return running;
     const bool is_in_progress = this->proposer().stop_waiting() || this->values().stop;
     if (!is_in_progress && this->check_stop_sign({0, members, named, metadata, options}))
       return reachability_.check_quorum(members, options);
@@ -368,9 +468,7 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   }
 
   void answer_probe(const MessageType& message) {
-    if (message.to == this->config().pid && message.from != 0 && message.from <= kMaxServerId &&
-        std::holds_alternative<HeartbeatRequest>(message.body))
-      probed_by_ |= server_bit(message.from);
+    if (std::holds_alternative<HeartbeatRequest>(message.body)) probed_by_ |= server_bit(message.from);
   }
 
   /// Sends an empty segment if this replica cannot donate the requested entries of a sealed log. A removed
@@ -437,6 +535,9 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   /// An application that resumed after such a stop-sign would otherwise miss the entries before it.
   bool awaits_snapshot_write() const { return this->storage().state.durable() < snapshot_write_; }
 
+  /// With a write quorum of 1, a first leader decides on its own, even if the other founders will disagree.
+  bool withholds_entries() const { return !handshakes_.is_running() || awaits_snapshot_write(); }
+
   void buffer_decided() {
     const LogIndex next = cursor_ + 1;
     const size_t buffered = decided_.size();
@@ -469,6 +570,9 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
   }
 
   std::shared_ptr<Logger> log_file_;
+  detail::Handshakes handshakes_;
+  uint64_t identity_write_;        ///< No greeting is sent until this write is durable.
+  std::vector<MessageType> held_;  ///< The messages that wait for a handshake with their receiver.
   detail::Reachability reachability_;
   ServerSet probed_by_ = 0;  ///< The servers that are owed a reply to their probe.
   std::vector<MessageType> outgoing_;

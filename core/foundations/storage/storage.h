@@ -3,6 +3,7 @@
 
 #include <concepts>
 #include <cstdint>
+#include <string>
 
 #include "base/ballot.h"
 #include "base/hash_members.h"
@@ -26,15 +27,39 @@ struct PaxosValues {
   Ballot named;           ///< C6: promised and accepted from the start of that configuration
   std::vector<SealedConfiguration> sealed;  ///< ascending; what it knows to have ended
   OptionsByConfiguration options = {};      ///< The options that the stop-signs of `sealed` have chosen.
+  /// Bytes that identify this storage and its cluster. Only the library's Paxos and its drivers set them.
+  std::string identity = {};
 
   void add_to(Hasher& hasher) const {
     PAXO_HASH_MEMBERS(hasher, add(promised, accepted, decided, incarnation, stop, configuration, members,
-                                  named, sealed, options));
+                                  named, sealed, options), skip(identity));
   }
 };
 
+namespace detail {
+
+/// Visits the incarnation, and the identity unless it is empty. An identity comes after a version mark that takes the
+/// incarnation's place. No server starts that often, so a reader can tell the two forms apart.
+template <class A>
+void visit_incarnation_and_identity(A& a, uint32_t& incarnation, PaxosValues& values) {
+  constexpr uint32_t kIdentityMark = UINT32_MAX;
+  const uint32_t written = values.identity.empty() ? incarnation : kIdentityMark;
+  uint32_t first = written;
+  a(first);
+  if (first == kIdentityMark) {
+    a(incarnation, values.identity);
+  } else if (first != written) {  // Only a reader changes it.
+    incarnation = first;
+    values.identity.clear();
+  }
+}
+
+}  // namespace detail
+
 template <class A> void fields(A& a, PaxosValues& v) {
-  a(v.promised, v.accepted, v.decided, v.incarnation, v.stop, v.configuration, v.members, v.named);
+  a(v.promised, v.accepted, v.decided);
+  detail::visit_incarnation_and_identity(a, v.incarnation, v);
+  a(v.stop, v.configuration, v.members, v.named);
   detail::visit_sealed_and_options(a, v.sealed, v);
 }
 

@@ -20,6 +20,8 @@ std::string ballot_text(const Ballot& ballot) {
 
 void PaxosModel::restart() {
   PaxosValues& values = metadata.values;
+  // An identity has arbitrary bytes, and changes as its server meets others.
+  values.identity = concat("start", std::string(1, '\0'), values.incarnation + 1);
   if (values.incarnation++ != 0) return;
   values.configuration = 1;
   values.members = kFirstMembers;

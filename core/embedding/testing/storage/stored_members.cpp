@@ -108,6 +108,7 @@ std::vector<StoredMember> members_of(const detail::PaxosMetadata& stored,
   duty("accepted-ballot")("accepted", values.accepted);
   duty("decided-index")("decided", values.decided);
   duty("incarnation")("incarnation", values.incarnation);
+  duty("identity")("identity", values.identity);
   duty("membership")("configuration", values.configuration)("members", values.members)("named", values.named);
   duty("membership")("stop", values.stop)("sealed", values.sealed)("options", values.options);
   const MemberLister shadow_log(list, "shadow-log", "the shadow log's ");

@@ -84,8 +84,9 @@ Storage<Log, State> deep_copy(const Storage<Log, State>& storage) {
 template <class T>
 struct StorageChanges {
   /// A record begins with the letters "PSC" and this byte. A record of 0.2.0 has no mark, and begins with
-  /// `owner`.
-  static constexpr uint8_t kVersion = 2;
+  /// `owner`. Version 2 differs only in that its values have no identity.
+  static constexpr uint8_t kVersion = 3;
+  static constexpr uint8_t kFirstMarkedVersion = 2;
 
   ServerId owner = 0;
   PaxosValues values;                ///< Replaces the earlier values.
@@ -126,11 +127,12 @@ struct StorageChanges {
 
   /// Fails if `record` carries the mark of a version that this one cannot read. from_bytes() calls it.
   static Result<void> check_version(std::string_view record) {
-    if (record.size() < 4 || !record.starts_with("PSC") || record[3] == kVersion) return {};
-    return fail(
-        concat("this journal record has format version ", uint32_t{static_cast<uint8_t>(record[3])},
-               ", but this version of Paxoscope reads only version ", uint32_t{kVersion},
-               " and records without a version; use the release that wrote the journal, or a later one"));
+    if (record.size() < 4 || !record.starts_with("PSC")) return {};
+    const uint32_t version = static_cast<uint8_t>(record[3]);
+    if (version >= kFirstMarkedVersion && version <= kVersion) return {};
+    return fail(concat("this journal record has format version ", version,
+                       ", but this version of Paxoscope reads only versions up to ", uint32_t{kVersion},
+                       "; use the release that wrote the journal, or a later one"));
   }
 
  private:
@@ -156,12 +158,14 @@ namespace detail {
 
 /// Visits a record's version mark and owner. No server ID equals a mark, so a reader can tell which of the
 /// two a record begins with.
-template <class A>
-void visit_mark_and_owner(A& a, uint8_t version, ServerId& owner) {
-  const uint32_t current = uint32_t{'P'} | uint32_t{'S'} << 8 | uint32_t{'C'} << 16 | uint32_t{version} << 24;
-  uint32_t mark = current;
+template <class Changes, class A>
+void visit_mark_and_owner(A& a, ServerId& owner) {
+  constexpr uint32_t kLetters = uint32_t{'P'} | uint32_t{'S'} << 8 | uint32_t{'C'} << 16;
+  uint32_t mark = kLetters | uint32_t{Changes::kVersion} << 24;
   a(mark);
-  if (mark == current)
+  const uint32_t version = mark >> 24;
+  if ((mark & 0xffffff) == kLetters && version >= Changes::kFirstMarkedVersion &&
+      version <= Changes::kVersion)
     a.id(owner);
   else if (mark <= kMaxServerId)
     owner = mark;
@@ -173,7 +177,7 @@ void visit_mark_and_owner(A& a, uint8_t version, ServerId& owner) {
 
 template <class A, class T>
 void fields(A& a, StorageChanges<T>& m) {
-  detail::visit_mark_and_owner(a, StorageChanges<T>::kVersion, m.owner);
+  detail::visit_mark_and_owner<StorageChanges<T>>(a, m.owner);
   a(m.values, m.snapshot, m.keep, m.entries, m.attempts);
 }
 

@@ -249,6 +249,9 @@ class SequencePaxos {
     return {};
   }
 
+  /// Returns a decided index that a crash cannot take back.
+  [[nodiscard]] LogIndex durable_decided() const { return server_.log.durable_decided(); }
+
   /// At a leader, returns the index up to which every member has decided on disk.
   [[nodiscard]] LogIndex decided_everywhere() const {
     LogIndex index = std::min(server_.log.durable_decided(), server_.log.compactable_index());

@@ -33,7 +33,7 @@
 namespace paxoscope::native {
 
 /// T is a type that the codec can write, such as a string or a struct with a `fields` function. Any other trivially copyable type
-/// is stored as it lies in memory, in format 3. The file is private to its owner.
+/// is stored as it lies in memory, in format 6. The file is private to its owner.
 /// Calls may come from different threads, but must not overlap.
 template <class T>
 class StorageFile {
@@ -42,7 +42,7 @@ class StorageFile {
   static constexpr uint32_t kMaxRecordBytes = kMaxStorageRecordBytes;
   static constexpr EntryEncoding kEncoding = is_encodable<T>() ? EntryEncoding::codec : kEarlierEncoding<T>;
   /// A new file begins with it.
-  static constexpr std::string_view kMark = kEncoding == EntryEncoding::codec ? "paxoscope storage 4\n" : "paxoscope storage 3\n";
+  static constexpr std::string_view kMark = kEncoding == EntryEncoding::codec ? "paxoscope storage 5\n" : "paxoscope storage 6\n";
 
   /// Creates the file for a server's first start, and locks it for the lifetime of the result. Fails if the file exists. It
   /// appears whole or not at all, so after a crash either open() or create() succeeds. `cluster` is as for open().
@@ -143,6 +143,8 @@ class StorageFile {
   static constexpr std::string_view kFormat2Mark = "paxoscope storage 2\n";
   static constexpr std::string_view kFormat3Mark = "paxoscope storage 3\n";
   static constexpr std::string_view kFormat4Mark = "paxoscope storage 4\n";
+  static constexpr std::string_view kFormat5Mark = "paxoscope storage 5\n";
+  static constexpr std::string_view kFormat6Mark = "paxoscope storage 6\n";
   static constexpr const char* kLostFileAdvice =
       "Call StorageFile::create only for a server's first start. A server that has lost its file has forgotten its promises, so "
       "replace it with a new one through a reconfiguration";
@@ -181,10 +183,14 @@ class StorageFile {
     if (content.size() < kMark.size() && mark_stem.starts_with(content.substr(0, mark_stem.size())))
       return fail(path + " is empty or cut off, so it must be deleted. " + kLostFileAdvice);
     const bool format1 = content.starts_with(kFormat1Mark);
-    const bool format3 = content.starts_with(kFormat3Mark);
+    // Formats 5 and 6 have the layouts of formats 4 and 3.
+    const bool format3 = content.starts_with(kFormat3Mark) || (content.starts_with(kFormat6Mark) && std::is_trivially_copyable_v<T>);
+    const bool by_fields = content.starts_with(kFormat4Mark) || content.starts_with(kFormat5Mark);
     current_format_ = content.starts_with(kMark);
-    if (!current_format_ && !format1 && !format3 && !content.starts_with(kFormat2Mark)) {
-      if (content.starts_with(kFormat4Mark))
+    if (!(by_fields && kEncoding == EntryEncoding::codec) && !format1 && !format3 && !content.starts_with(kFormat2Mark)) {
+      if (content.starts_with(kFormat6Mark))
+        return fail(path + " holds entries as they lay in memory, but this entry type is not trivially copyable; it was left unchanged");
+      if (by_fields)
         return fail(path + " holds entries that a `fields` function wrote, but this entry type has none; it was left unchanged");
       if (content.starts_with(mark_stem))
         return fail(path + " has a storage format that this version of Paxoscope does not recognize; it was left unchanged");
@@ -203,7 +209,7 @@ class StorageFile {
     // Format 1 has two layouts under one mark. The counts in a record add up to its size only in the right one.
     const bool narrow = format1 && !std::all_of(payloads.begin(), payloads.end(), WideFormat::fits);
     for (const std::string_view payload : payloads)
-      if (!(current_format_ ? Format::decode(payload, kept_, recorded_cluster_)
+      if (!(by_fields       ? Format::decode(payload, kept_, recorded_cluster_)
             : format3       ? Format3::decode(payload, kept_, recorded_cluster_)
             : narrow        ? NarrowFormat::decode(payload, kept_)
                             : WideFormat::decode(payload, kept_)))
@@ -214,7 +220,7 @@ class StorageFile {
       return fail(path + " belongs to the cluster " + quote(recorded_cluster_) + ", not to " + quote(cluster_) +
                   "; it was left unchanged");
     const bool may_be_narrow = narrow || (format1 && payloads.empty());
-    const auto layout_of = current_format_ ? Format::layout_of : format3 ? Format3::layout_of : WideFormat::layout_of;
+    const auto layout_of = by_fields ? Format::layout_of : format3 ? Format3::layout_of : WideFormat::layout_of;
     if ((!narrow && !is_torn_write(content.substr(at), layout_of)) ||
         (may_be_narrow && !is_torn_write(content.substr(at), NarrowFormat::layout_of)))
       return fail(path + " is corrupt: the record at byte " + std::to_string(at) +

@@ -72,7 +72,7 @@ class RecordReader {
 /// How the entries in a payload are stored.
 enum class EntryEncoding : uint8_t {
   codec,   ///< Through the codec, preceded by their total size.
-  memory,  ///< As they lay in memory. Formats 1 to 3 store trivially copyable entries that way.
+  memory,  ///< As they lay in memory. Formats 1 to 3 and 6 store trivially copyable entries that way.
 };
 
 /// The encoding of T's entries in formats 1 to 3.
@@ -181,10 +181,12 @@ class StorageFormat {
 
   /// Takes the place of the number of sealed configurations if the codec's encoding of the values follows. No
   /// record holds that many, so a reader can tell the two forms apart.
-  static constexpr uint32_t kOptionsMark = UINT32_MAX;
+  static constexpr uint32_t kCodecMark = UINT32_MAX;
 
-  static bool has_options(const PaxosValues& values) {
-    return !values.options.empty() || (values.stop && !values.stop->options.is_default());
+  /// Returns whether `values` has members for which the fixed layout has no place.
+  static bool needs_codec(const PaxosValues& values) {
+    return !values.identity.empty() || !values.options.empty() ||
+           (values.stop && !values.stop->options.is_default());
   }
 
   static void put_values(RecordWriter& record, const PaxosValues& values) {
@@ -196,10 +198,10 @@ class StorageFormat {
     record.put(values.incarnation);
     record.put(values.configuration);
     record.put(values.members);
-    if (has_options(values)) {
+    if (needs_codec(values)) {
       ByteWriter encoded;
       encoded(values);
-      record.put(kOptionsMark);
+      record.put(kCodecMark);
       return record.put_all(std::vector<char>(encoded.bytes().begin(), encoded.bytes().end()));
     }
     record.put(static_cast<uint32_t>(values.sealed.size()));
@@ -223,7 +225,7 @@ class StorageFormat {
       return false;
     values.members = members;
     RecordReader ahead = reader;
-    if (uint32_t mark = 0; ahead.take(mark) && mark == kOptionsMark) {
+    if (uint32_t mark = 0; ahead.take(mark) && mark == kCodecMark) {
       reader = ahead;
       std::vector<char> bytes;
       if (!reader.take_all(bytes)) return false;

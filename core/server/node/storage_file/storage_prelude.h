@@ -1,4 +1,4 @@
-// Formats 3 and 4 of a storage file. Each payload is a StorageFormat payload, preceded by a prelude that
+// Formats 3 to 6 of a storage file. Each payload is a StorageFormat payload, preceded by a prelude that
 // names the file's owner and can hold a snapshot. The prelude is empty in a record that changes neither.
 #pragma once
 
@@ -35,7 +35,8 @@ constexpr bool is_encodable() {
     return paxoscope::detail::kNumber<V> || paxoscope::detail::kSequence<V> || std::is_same_v<V, std::string>;
 }
 
-/// Encodes and decodes the payloads of formats 3 and 4, which differ only in `kEncoding`.
+/// Encodes and decodes the payloads of formats 3 to 6. They differ in `kEncoding`, and in that only the
+/// values of formats 5 and 6 can have an identity.
 template <class T, EntryEncoding kEncoding = EntryEncoding::codec>
 class PreludeFormat {
  public:
