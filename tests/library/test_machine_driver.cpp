@@ -194,6 +194,18 @@ TEST_SUITE("library") {
     CHECK(cluster.disks[1].log.trimmed_to() > 0);
   }
 
+  TEST_CASE("a state machine that has applied entries starts again only once it is cleared") {
+    Sum sum;
+    REQUIRE(start_alone(sum)->append(5).wait().reply == "5");
+    const auto refused =
+        Counting::start(omnipaxos::Config::with(1, 1, {}).value(), {}, std::chrono::seconds(1), sum,
+                        {.send = [](ServerId, const std::string&) {}});
+    REQUIRE_FALSE(refused);
+    CHECK(refused.error().text.find("already applied entries") != std::string::npos);
+    sum.total = 0;
+    CHECK(start_alone(sum)->append(2).wait().reply == "2");
+  }
+
   TEST_CASE("a state that the protocol has folded is an image and the commands after it") {
     using Of = StateOf<MachineEntry>;
     const auto state = std::make_shared<Of::Type>();

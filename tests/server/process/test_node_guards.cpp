@@ -19,9 +19,13 @@ using namespace paxoscope::test;
 using Kind = Ending::Kind;
 
 struct Sizes final : StateMachine<std::string> {
-  std::string apply(LogIndex, const std::string& entry) override { return std::to_string(entry.size()); }
-  std::unique_ptr<Parts> snapshot() override { return parts_of(uint64_t{0}); }
+  std::string apply(LogIndex, const std::string& entry) override {
+    ++applied;
+    return std::to_string(entry.size());
+  }
+  std::unique_ptr<Parts> snapshot() override { return parts_of(applied); }
   Result<void> restore(Parts&) override { return {}; }
+  uint64_t applied = 0;
 };
 
 struct Server {
@@ -54,6 +58,18 @@ struct Server {
 constexpr size_t kLongestEntry = NodeCore::kMaxEntryBytes - 4;
 
 TEST_SUITE("node guards") {
+  TEST_CASE("a node refuses a state machine that has applied entries") {
+    Server server;
+    server.start();
+    REQUIRE(server.node->propose_command("entry").get().kind == Kind::done);
+    server.node->stop();
+    server.running.get();
+    server.node.reset();
+    const auto reopened = Node<std::string>::open(server_protocols(), {}, server.machine);
+    REQUIRE_FALSE(reopened);
+    CHECK(reopened.error().text.find("already applied entries") != std::string::npos);
+  }
+
   TEST_CASE("futures resolve when a node is destroyed without having run") {
     Server server;
     std::future<Ending> futures[] = {server.node->propose_command("entry"), server.node->open_session(),
