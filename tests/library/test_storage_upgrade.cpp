@@ -254,6 +254,21 @@ TEST_SUITE("library") {
     CHECK(to_bytes(*message) == bytes);
   }
 
+  TEST_CASE("a journal's record that is applied again is refused, or changes nothing") {
+    using Changes = omnipaxos::StorageChanges<KeyValue>;
+    const std::string journal = source_text("tests/compat/b8a68595/storage-changes.bin");
+    const auto records = from_bytes<std::vector<std::string>>(journal).value();
+    omnipaxos::Storage<KeyValue> storage;
+    for (size_t last = 0; last < records.size(); ++last) {
+      REQUIRE(from_bytes<Changes>(records[last]).value().apply_to(storage));
+      const std::string before = to_bytes(storage);
+      for (size_t earlier = 0; earlier < last; ++earlier) {
+        (void)from_bytes<Changes>(records[earlier]).value().apply_to(storage);
+        REQUIRE(to_bytes(storage) == before);
+      }
+    }
+  }
+
   TEST_CASE("a journal may mix records with and without a mark, and a later version is refused by name") {
     using Changes = omnipaxos::StorageChanges<KeyValue>;
     const std::string journal = read_file(source_path("tests/compat/a6b796cd/storage-changes.bin"));

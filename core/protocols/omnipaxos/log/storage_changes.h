@@ -51,6 +51,13 @@ class WritePosition {
   LogIndex trimmed_to_ = 0;
 };
 
+/// Returns whether `values` cannot come from a replica that has continued from `stored`. Ballots restart with
+/// each configuration.
+inline bool is_older(const PaxosValues& values, const PaxosValues& stored) {
+  return values.incarnation < stored.incarnation || values.decided < stored.decided ||
+         (values.configuration == stored.configuration && values.promised < stored.promised);
+}
+
 /// Discards the entries that `snapshot` covers, which may be more than `storage` holds.
 template <class T>
 void install_snapshot(Storage<T>& storage, const SnapshotRef<T>& snapshot) {
@@ -136,6 +143,13 @@ struct StorageChanges {
   }
 
  private:
+  /// Within one accepted ballot, a log only grows.
+  bool is_shorter_in_same_ballot(const Storage<T>& storage) const {
+    const PaxosValues& stored = storage.state.values();
+    return values.configuration == stored.configuration && values.accepted == stored.accepted &&
+           keep + entries.size() < storage.log.length() && values.sealed.size() == stored.sealed.size();
+  }
+
   Result<void> check_follows(const Storage<T>& storage) const {
     if (owner != 0 && storage.owner.server != 0 && owner != storage.owner.server)
       return fail(concat("this write is from server ", owner, ", but the storage belongs to server ",
@@ -145,6 +159,9 @@ struct StorageChanges {
         keep > std::max(compacted, storage.log.length()))
       return fail(concat("this write continues the log after index ", keep, ", but the log ends at index ",
                          storage.log.length(), "; apply every write, in order"));
+    if (is_older(values, storage.state.values()) || is_shorter_in_same_ballot(storage))
+      return fail(
+          "the storage holds promises or entries that this write lacks; apply every write once, in order");
     LogIndex next = keep + 1;
     for (const AttemptRun& run : attempts)
       next = run.first == next && run.count <= entries.size() ? run.end() : 0;

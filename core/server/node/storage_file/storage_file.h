@@ -241,12 +241,6 @@ class StorageFile {
     return ::fstat(descriptor_, &opened) == 0 && (::stat(path.c_str(), &named) != 0 || opened.st_ino != named.st_ino);
   }
 
-  /// Returns whether `values` cannot come from a replica that has continued from `stored`. Ballots restart with each configuration.
-  static bool is_older(const PaxosValues& values, const PaxosValues& stored) {
-    return values.incarnation < stored.incarnation || values.decided < stored.decided ||
-           (values.configuration == stored.configuration && values.promised < stored.promised);
-  }
-
   Result<void> write_after(LogIndex keep, const StorageType& storage) {
     if (failed_) return fail("an earlier write to the storage file failed; stop this server and start it again");
     const ServerId recorded = kept_.owner.server;
@@ -255,7 +249,7 @@ class StorageFile {
       return fail(concat(path_, " belongs to server ", recorded, ", so server ", owner, " cannot write to it"));
     if (storage.log.trimmed_to() < kept_.log.trimmed_to())
       return fail(path_ + " holds a later snapshot than this storage; start the replica from the file's storage()");
-    if (is_older(storage.state.values(), kept_.state.values()))
+    if (omnipaxos::is_older(storage.state.values(), kept_.state.values()))
       return fail(path_ + " holds promises or decided entries that this storage lacks; start the replica from the file's storage()");
     StorageType next{storage.log, storage.attempts, MemoryState(false), storage.snapshot, {owner, true}};
     next.state.edit() = storage.state.values();
