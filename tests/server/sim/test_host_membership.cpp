@@ -25,7 +25,7 @@ struct Server {
     proposals.pop_front();
   }
   std::string admit(ServerId id, uint64_t directory, ServerSet removed = 0,
-                    uint32_t flags = Hello::kRequiredFlags) {
+                    uint32_t flags = Hello::kRequiredFlags | Hello::kSince07) {
     return admission.admit({.cluster = 7,
                             .protocol = "raft",
                             .id = id,
@@ -273,12 +273,14 @@ TEST_CASE("host: a server of an unsupported release is refused, and told what to
   }
 }
 
-TEST_CASE("host: a hello keeps the flags that a server of 0.6.0 waits for") {
-  constexpr uint32_t kFlags = 1U << 31 | 1U << 30 | 1U << 27;
+TEST_CASE("host: a peer needs the flags of 0.7.0, and gets them") {
+  constexpr uint32_t kOlderFlags = 1U << 31 | 1U << 30 | 1U << 27, kFlags = kOlderFlags | 1U << 24;
   Server server;
+  CHECK(server.admit(2, 22, 0, kOlderFlags) == std::string("server 2 ") + Hello::kTooOld);
   CHECK(server.admit(2, 22, 0, kFlags) == "");
   Hello own;
-  CHECK(own.incarnation == kFlags);  // A request to join is sent like this.
+  CHECK(own.incarnation == kOlderFlags);  // A request to join is sent like this.
+  CHECK(own.is_supported());
   own.to = 2;
   server.admission.update_hello(own, true);
   CHECK((own.incarnation & kFlags) == kFlags);

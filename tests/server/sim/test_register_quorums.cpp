@@ -35,7 +35,7 @@ TEST_CASE("register quorums: an older data directory records the sizes in the op
   options.write_quorum = 3;
   RegisterQuorums quorums = RegisterQuorums::choose(recover({}), options).value();
   CHECK(text_of_sizes(quorums.recorded()) == "0 0");
-  CHECK(quorums.admit(hello_from(2, {})) == "");
+  CHECK(quorums.admit(hello_from(2, {})) != "");
   CHECK(quorums.admit(hello_from(2, {2, 3})) == "");
   CHECK(quorums.admit(hello_from(2, {1, 3})) != "");
   CHECK(quorums.admit(hello_from(2, {2, 2})) != "");
@@ -52,7 +52,6 @@ TEST_CASE("register quorums: assumed majorities are recorded once every peer has
   RegisterQuorums quorums = RegisterQuorums::choose(recover({}), {}).value();
   CHECK(text_of_sizes(quorums.sizes()) == "2 2");
   CHECK(quorums.admit(hello_from(2, {2, 2})) == "");
-  CHECK(quorums.admit(hello_from(3, {})) == "");
   CHECK(quorums.admit(hello_from(3, {1, 3})) != "");
   CHECK(text_of_sizes(quorums.recorded()) == "0 0");
   CHECK_FALSE(quorums.take_changed());

@@ -83,7 +83,7 @@ bool IncomingLink::take_hello(std::string_view payload) {
   links_->hang_up(hello.id);
   from_ = hello.id;
   seed_ = hello.seed;
-  send(seed_, RecordKind::welcome, kAcknowledgement);
+  send(seed_, RecordKind::welcome, {});
   next_acknowledgement_ms_ = context.now_ms() + kAcknowledgementIntervalMs;
   context.connected(from_);
   return true;
@@ -103,7 +103,7 @@ void IncomingLink::acknowledge() {
   const int64_t now_ms = links_->context().now_ms();
   if (now_ms < next_acknowledgement_ms_) return;
   next_acknowledgement_ms_ = now_ms + kAcknowledgementIntervalMs;
-  send(seed_, RecordKind::welcome, kAcknowledgement);
+  send(seed_, RecordKind::welcome, {});
 }
 
 void IncomingLink::answer(uint64_t seed, RecordKind kind, std::string_view payload) {

@@ -14,10 +14,6 @@ namespace paxoscope::native {
 /// The limit for a hello, and for the record that answers it.
 inline constexpr size_t kMaxHelloBytes = 4'096;
 
-/// The payload of a welcome, which is repeated whenever bytes arrive. Without it, a server of 0.6.0 would
-/// not replace a silent connection.
-inline constexpr std::string_view kAcknowledgement = "+";
-
 /// Only `gossip`, `update_hello` and `fragment` may be empty.
 struct LinkContext {
   using JoinReply = std::function<void(RecordKind kind, std::string_view payload)>;

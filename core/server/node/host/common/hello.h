@@ -16,30 +16,27 @@ struct Hello {
 
   // Despite its name, `incarnation` holds the following flags and a fingerprint.
 
-  /// Every supported release sets all of these. A server of 0.6.0 needs them from each member before it
-  /// numbers its writes, accepts WATCH, and welcomes and acknowledges a connection.
+  /// Every hello has all of these, and a server of 0.7.0 refuses one without them.
   static constexpr uint32_t kRequiredFlags = 1u << 31 | 1u << 30 | 1u << 27;
   static constexpr uint32_t kHasCommits = 1u << 29, kHasMajority = 1u << 28;  ///< See ConflictParty.
-  /// Set by a register's server since version 0.7.0. `address.port` then holds its two quorum sizes. No
+  /// Set by a register's server. `address.port` then holds its two quorum sizes. No
   /// release reads that port from a member of a register, whose members are fixed.
   static constexpr uint32_t kHasQuorums = 1u << 26;
   static constexpr uint32_t kAwaitsRestore = 1u << 25;  ///< The cluster is to be restored from a backup.
-  /// Set since version 0.7.0. The sender can apply a restore that names its backup.
+  /// Set since version 0.7.0, except in a request to join.
   static constexpr uint32_t kSince07 = 1u << 24;
   /// These bits hold fingerprint() of the data directory that the sender has recorded for the recipient.
   static constexpr uint32_t kFingerprintMask = (1u << 24) - 1;
 
   /// The refusal unless is_supported(). It completes "server 2 …" or "the new server …".
   static constexpr const char* kTooOld =
-      "runs a release older than 0.6.0, which cannot work with this one; stop it, and start it with the new "
+      "runs a release older than 0.7.0, which cannot work with this one; stop it, and start it with the new "
       "release";
 
-  /// Detects only releases up to 0.3.0. Servers of 0.4.0 and 0.5.0 set the same flags as those of 0.6.0, so
-  /// the operator must stop them.
-  bool is_supported() const { return (incarnation & kRequiredFlags) == kRequiredFlags; }
-  bool is_since_0_7() const { return (incarnation & kSince07) != 0; }
+  bool has_required_flags() const { return (incarnation & kRequiredFlags) == kRequiredFlags; }
+  /// A request to join looks the same since 0.4.0, so such a server is refused only when it connects.
+  bool is_supported() const { return has_required_flags() && (id == 0 || (incarnation & kSince07) != 0); }
   bool awaits_restore() const { return (incarnation & kAwaitsRestore) != 0; }
-  bool has_quorums() const { return (incarnation & kHasQuorums) != 0; }
   uint32_t read_quorum() const { return address.port >> 8; }
   uint32_t write_quorum() const { return address.port & 0xffu; }
   void set_quorums(uint32_t read, uint32_t write) {

@@ -33,18 +33,13 @@ void HostPeers::start_dialing(int64_t now_ms) {
 
 std::string HostPeers::admit(const Hello& hello, ServerSet removed) {
   std::string refusal = admission_.admit(hello, removed, state_.applied() != 0);
-  if (refusal.empty() && restore_gate_.record() != RestoreRecord{} && !hello.is_since_0_7()) {
-    refusal = concat("server ", hello.id,
-                     " runs an older release, which cannot apply this cluster's restore; upgrade it");
-    admission_.record_rejection(hello.id, refusal);
-  }
   if (refusal.empty() && context_.traits.has_log && hello.awaits_restore()) restore_gate_.expect_restore();
   return refusal;
 }
 
 void HostPeers::update_hello(Hello& hello) const {
   admission_.update_hello(hello, state_.applied() != 0);
-  hello.incarnation |= Hello::kSince07 | (restore_gate_.record().awaited ? Hello::kAwaitsRestore : 0);
+  if (restore_gate_.record().awaited) hello.incarnation |= Hello::kAwaitsRestore;
 }
 
 std::string HostPeers::certificate_host(const Hello& hello) const {

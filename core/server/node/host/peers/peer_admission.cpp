@@ -101,7 +101,7 @@ void PeerAdmission::record_refusal(ServerId peer, const std::string& reason) {
 void PeerAdmission::update_hello(Hello& hello, bool has_commits) const {
   const Identity::Server* recipient = roster_.find(hello.to);
   const ConflictParty self = own_party(false, has_commits);
-  hello.incarnation = Hello::kRequiredFlags | (self.has_commits ? Hello::kHasCommits : 0) |
+  hello.incarnation = Hello::kRequiredFlags | Hello::kSince07 | (self.has_commits ? Hello::kHasCommits : 0) |
                       (self.has_majority ? Hello::kHasMajority : 0) |
                       Hello::fingerprint(recipient != nullptr ? recipient->folder : 0);
   quorums_.announce(hello);

@@ -11,7 +11,7 @@
 
 namespace paxoscope::native {
 
-/// The values are part of the peer protocol. Release 0.6.0 may also send number 2.
+/// The values are part of the peer protocol.
 enum class PeerNotice : uint8_t {
   take_over = 4,  ///< Carries the number of the sender's epoch: the recipient is to campaign at once.
 };

@@ -45,7 +45,7 @@ void RegisterQuorums::announce(Hello& hello) const {
 }
 
 std::string RegisterQuorums::admit(const Hello& hello) {
-  if (!hello.has_quorums()) return {};
+  if (sizes_.read == 0) return {};
   const QuorumSizes announced{hello.read_quorum(), hello.write_quorum()};
   if (announced.read != sizes_.read || announced.write != sizes_.write)
     return concat("server ", hello.id, " has ", describe_quorums(announced), ", but server ", hello.to,

@@ -29,8 +29,7 @@ class RegisterQuorums {
   bool take_changed() { return std::exchange(changed_, false); }
 
   void announce(Hello& hello) const;
-  /// Returns why the sender of `hello` is refused, or an empty string. A server of a release before 0.7.0
-  /// announces no sizes, and is accepted so that a cluster can be upgraded while it runs.
+  /// Returns why the sender of `hello` is refused, or an empty string.
   std::string admit(const Hello& hello);
 
  private:

@@ -12,11 +12,7 @@ constexpr uint32_t kSnapshotFormat = 2, kExtendedSnapshotFormat = 3, kRestoredSn
 
 std::string write_snapshot_header(const HostPart& host, const AppliedWrites& writes) {
   ByteWriter out;
-  out.value(host);
-  if (host.restored_from.number != 0)
-    out(kRestoredSnapshotFormat, writes, host.learners, host.has_sessions, host.restored_from);
-  else
-    out(kExtendedSnapshotFormat, writes, host.learners, host.has_sessions);
+  out(host, kRestoredSnapshotFormat, writes, host.learners, host.has_sessions, host.restored_from);
   return out.take();
 }
 

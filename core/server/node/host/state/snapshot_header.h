@@ -27,11 +27,8 @@ void fields(A& a, HostPart& m) {
   a(m.position, m.positions_from, m.wanted, m.servers);
 }
 
-/// Encodes the first part of a snapshot. Format 1 is a HostPart. Format 2 appends its version and `writes`,
+/// Encodes the first part of a snapshot in format 4. Format 1 is a HostPart. Format 2 appends its version and `writes`,
 /// format 3 the learners and sessions, and format 4 the backup that the cluster was restored from.
-///
-/// The result has format 3 unless there is such a backup, because a follower of 0.6.0 cannot read format 4.
-/// A cluster with such a backup refuses those followers.
 std::string write_snapshot_header(const HostPart& host, const AppliedWrites& writes);
 /// Decodes any format. Returns false if the bytes are something else.
 bool read_snapshot_header(std::string_view bytes, HostPart& host, AppliedWrites& writes);
