@@ -26,18 +26,21 @@ class RegisterFileTest(unittest.TestCase):
     def start(self, server: int, options: str = "") -> RegisterProcess:
         return RegisterProcess(PROGRAM, self.directory, server, self.ports, options)
 
+    def found_without(self, absent: int, server: int) -> RegisterProcess:
+        return self.start(server, f"--found-without {absent}")
+
     def add_files(self) -> None:
         for path in FIXTURES.glob("paxoscope-register-*.json"):
             shutil.copy(path, self.directory)
 
     def test_value_timestamp_and_sessions_are_imported(self) -> None:
         self.add_files()
-        with self.start(3) as third, self.start(2):
+        with self.found_without(1, 3) as third, self.found_without(1, 2):
             self.assertEqual(third.read(), LATEST)
             self.assertEqual(third.write("new")["timestamp"], 4)
             status = json.loads(third.request("GET", "/status")[1])
             self.assertEqual((status["timestamp"], status["answered"], status["incarnation"]), (4, 2, 2))
-        with self.start(1) as first, self.start(2):
+        with self.found_without(3, 1) as first, self.start(2):
             self.assertTrue(first.write("first", client=7, number=1)["repeated"])
             self.assertEqual(first.read()["value"], "new")
         for path in FIXTURES.glob("paxoscope-register-*.json"):
@@ -59,16 +62,16 @@ class RegisterFileTest(unittest.TestCase):
             self.assertEqual(server.read(), LATEST)
 
     def test_a_directory_without_a_value_gets_the_latest_of_the_files(self) -> None:
-        with self.start(2) as second, self.start(3):
+        with self.found_without(1, 2) as second, self.found_without(1, 3):
             self.assertIsNone(second.read()["value"])
         self.add_files()
         with self.start(3) as third, self.start(2):
             self.assertEqual(third.read()["value"], LATEST["value"])
 
     def test_a_later_write_wins_although_its_timestamp_is_lower(self) -> None:
-        with self.start(2) as second, self.start(3):
+        with self.found_without(1, 2) as second, self.found_without(1, 3):
             second.read()
-        with self.start(1) as first, self.start(3):
+        with self.found_without(2, 1) as first, self.start(3):
             self.assertEqual(first.write("later")["timestamp"], 1)
         self.add_files()
         with self.start(2) as second, self.start(3) as third:  # Server 2 missed that write.
@@ -100,11 +103,14 @@ class RegisterFileTest(unittest.TestCase):
         self.assertFalse(Path(f"{path}.d").exists())
 
     def test_quorum_sizes_and_local_reads_take_effect(self) -> None:
+        with self.found_without(1, 3) as third, self.found_without(1, 2):
+            third.read()
         self.add_files()
         with self.start(3, "--read-local --timeout-ms 200") as alone:
             self.assertEqual(json.loads(alone.request_in_time("GET", "/register")[1])["value"], "stale")
             self.assertEqual(alone.request("GET", "/health")[0], 503)
-        with self.start(1, "--write-quorum 3 --timeout-ms 200") as first, self.start(2, "--write-quorum 3"):
+        sizes = "--write-quorum 3 --found-without 3 --data"
+        with self.start(1, f"{sizes} d1 --timeout-ms 200") as first, self.start(2, f"{sizes} d2"):
             # A write that times out before its query has ended has no effect. One that succeeds lacks this key.
             wait_until(lambda: first.write("two are too few")["may_take_effect"])
         with self.start(1, "--read-quorum 1 --write-quorum 2 --data new") as refused:

@@ -86,6 +86,12 @@ SERVER_MUTANTS = {
         {"backup"},
         [true_in_mutant(HOST + "state/restore_gate.h", "!record_.awaited")],
     ),
+    "second-cluster": Mutant(
+        "A server with a new data directory takes part without waiting for the other founders.",
+        "raft-both",
+        {"agreement", "exactly-once", "linearizability", "lost-write"},
+        [unless_mutant(HOST + "startup.cpp", "state_.stored.metadata.founding.pending = true;")],
+    ),
     "segment-dropped-early": Mutant(
         "A WAL file is deleted although the log still has its entries.",
         "raft-both",
@@ -120,7 +126,8 @@ SERVER_MUTANTS = {
                 HOST + "common/local_replica.cpp",
                 "  replica_->take(output_);\n",
                 "  replica_->take(output_);\n"
-                "  if (MUTANT && now_ms >= clock_.time_after(1)) advance_clock(now_ms), context_.scheduler.wake();\n",
+                "  if (MUTANT && clock_runs_ && now_ms >= clock_.time_after(1))\n"
+                "    advance_clock(now_ms), context_.scheduler.wake();\n",
             ),
         ],
     ),

@@ -13,10 +13,9 @@ class RestoreTest(ServerTestCase):
         server.retry("GET", "ready")
         return shutil.copy(server.retry("SNAPSHOT"), self.scratch / name)
 
-    def restore(self, name, backup, ports=None):
-        server = self.founder(name, 1, ports or self.peer_ports(1), "--restore", backup)
-        if not ports:
-            eventually(lambda: "restored the snapshot" in server.log())
+    def restore(self, name, backup):
+        server = self.founder(name, 1, self.peer_ports(1), "--restore", backup)
+        eventually(lambda: "restored the snapshot" in server.log())
         return server
 
     def test_no_session_id_is_issued_again(self):
@@ -48,7 +47,7 @@ class RestoreTest(ServerTestCase):
         backup = self.back_up(old[1])
         for server in old.values():
             server.kill()
-        new = [self.restore("new", backup, ports), self.founder("new", 2, ports)]
+        new = [self.founder("new", index, ports, "--restore", backup, "--found-without", 3) for index in (1, 2)]
         eventually(lambda: "restored the snapshot" in new[0].log())
         old[3].start()
         self.check_that_server_3_is_blamed(old[3], new)
@@ -62,9 +61,10 @@ class RestoreTest(ServerTestCase):
         backup = self.back_up(old[3])
         old[1].kill()
         old[2].kill()
-        first = self.founder("new", 1, ports, "--protocol", "omnipaxos", "--restore", backup)
+        options = ("--protocol", "omnipaxos", "--found-without", 3)
+        first = self.founder("new", 1, ports, *options, "--restore", backup)
         eventually(lambda: "with another data directory" in first.log())
-        self.check_that_server_3_is_blamed(old[3], [first, self.founder("new", 2, ports, "--protocol", "omnipaxos")])
+        self.check_that_server_3_is_blamed(old[3], [first, self.founder("new", 2, ports, *options)])
 
     def test_an_old_directory_is_blamed_in_a_cluster_that_was_rebuilt_without_a_backup(self):
         ports = self.peer_ports(3)

@@ -3,6 +3,7 @@
 
 #include <cstdio>
 
+#include "base/words.h"
 #include "node/tls/certificates.h"
 #include "node/io/clients.h"
 #include "node/http/page.h"
@@ -26,6 +27,7 @@
 #include <csignal>
 #include <filesystem>
 #include <functional>
+#include <sstream>
 
 namespace paxoscope::command {
 
@@ -83,6 +85,12 @@ Result<NodeOptions> node_options(ServeLog& log, const ServeArguments& arguments,
     if (!servers) return fail("--peers: " + servers.error().text);
     options.servers = std::move(*servers);
     named.insert(named.end(), options.servers.begin(), options.servers.end());
+  }
+  std::istringstream absent(arguments.found_without);
+  for (std::string text; std::getline(absent, text, ',');) {
+    const std::optional<ServerId> id = parse_integer<ServerId>(text);
+    if (!id || *id == 0 || *id > kMaxServerId) return fail(concat("--found-without: ", quote(text), " is not a server ID"));
+    options.found_without.push_back(*id);
   }
   for (const ServerAddress& address : named) {
     const Result<void> local = must_be_local(address, arguments.tls);

@@ -117,11 +117,12 @@ struct OptionNames {
   std::string trust_network = "NodeOptions::require_tls = false";  ///< Completes "start with …". Empty if there is no such option.
   std::string read_quorum = "RegisterSettings::read_quorum";
   std::string write_quorum = "RegisterSettings::write_quorum";
+  std::string found_without = "NodeOptions::found_without";
 
   /// Returns the flags of `paxoscope serve`.
   static OptionNames flags() {
     return {"--protocol", "--id", "--peers", "--join", "--at", "--learner", "--trace", "--tls", "--tls DIR", "--tls off",
-            "", "--read-quorum", "--write-quorum"};
+            "", "--read-quorum", "--write-quorum", "--found-without"};
   }
 };
 
@@ -156,6 +157,9 @@ struct NodeOptions {
   /// A register's quorum sizes, which RegisterNode takes from RegisterSettings. 0: the data directory's, or else a majority.
   uint32_t read_quorum = 0;
   uint32_t write_quorum = 0;
+  /// A new cluster serves only once all of `servers` have met. To found it without a minority of them, list their IDs here at each of
+  /// the others. They can start later. Ignored once this server's cluster has been founded.
+  std::vector<ServerId> found_without = {};
 };
 
 struct NodeStatus {
@@ -244,7 +248,7 @@ class NodeCore {
   /// Drops a server that is joining or being added again. If it becomes a member first, it is removed.
   virtual void cancel_join(ServerId, Done done) { done({Ending::Kind::refused, kUnsupported}); }
   virtual void save_local_state(Done done) { done({Ending::Kind::refused, kUnsupported}); }
-  /// Returns the outcome for every client while the cluster waits for a backup. Whoever reads the state without read() must ask.
+  /// Returns the outcome for every client while the cluster waits for its founders or a backup. Whoever reads the state without read() must ask.
   virtual std::optional<Ending> restore_refusal() const { return std::nullopt; }
   /// Returns the backup that the cluster was restored from.
   virtual BackupId restored_from() const { return {}; }

@@ -148,6 +148,12 @@ class Cluster {
     }
     for (size_t id = 1; id <= count; ++id) launch(id);
     for (size_t id = 1; id <= count; ++id) ready(id);
+    // A test may stop any server at once, which the others would wait for until the cluster is founded.
+    for (size_t id = 1; count > 1 && id <= count; ++id)
+      REQUIRE(eventually([&] { return http(page(id), "GET /health").starts_with("200"); }));
+    // A single server refuses local reads until then. Unlike /health, this makes no request that a test would count.
+    if (count == 1 && std::ranges::count(options_, "register") == 0)
+      REQUIRE(eventually([&] { return http(page(1), "GET /metrics").find("\npaxoscope_has_leader 1") != std::string::npos; }));
   }
   size_t size() const { return processes_.size(); }
   int port(size_t id) const { return ports_[processes_.size() + id - 1]; }

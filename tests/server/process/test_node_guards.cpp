@@ -29,8 +29,10 @@ struct Sizes final : StateMachine<std::string> {
 };
 
 struct Server {
-  explicit Server(const std::vector<int>& ports = free_ports(1), ServerId id = 1) {
+  explicit Server(const std::vector<int>& ports = free_ports(1), ServerId id = 1,
+                  const std::vector<ServerId>& absent = {}) {
     NodeOptions options;
+    options.found_without = absent;
     options.id = id;
     options.data = scratch.file("data");
     options.patience_ms = kLongTimeoutMs;
@@ -142,9 +144,11 @@ TEST_SUITE("node guards") {
 
   TEST_CASE("change_members needs a reachable majority, and a pending change ends when the node stops") {
     const std::vector<int> ports = free_ports(3);
-    Server first(ports, 1), second(ports, 2);
+    Server first(ports, 1, {3}), second(ports, 2, {3});
     first.start();
     second.start();
+    REQUIRE(
+        eventually([&] { return first.node->query([] { return std::string(); }).get().kind == Kind::done; }));
     const auto change_to = [&](const std::vector<ServerId>& members) {
       return first.node->core().submit(
           [&first, members](const NodeCore::Done& done) { first.node->change_members(members, done); });

@@ -143,7 +143,7 @@ TEST_SUITE("serve clients") {
           .emplace_back(std::vector<std::string>{"serve", "--id", std::to_string(id), "--peers", peers,
                                                  "--data", scratch.file(std::to_string(id)), "--clients",
                                                  std::to_string(ports[2 + id]), "--page", "off",
-                                                 "--timeout-ms", kLongTimeout})
+                                                 "--timeout-ms", kLongTimeout, "--found-without", "3"})
           .line();
     }
     CHECK(ask(ports[3], {"SET", "n", "007"}) == "+OK");

@@ -76,7 +76,7 @@ TEST_SUITE("serve input") {
     const std::string text = said(first);
     CAPTURE(text);
     CHECK(text.substr(0, 2) == "1 ");
-    CHECK(text.find("start it with --join and an empty data directory") != std::string::npos);
+    CHECK(text.find("start it with --join and a new data directory") != std::string::npos);
   }
 
   TEST_CASE("whatever bytes come to either port, the server goes on") {

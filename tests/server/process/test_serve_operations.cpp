@@ -1,6 +1,8 @@
 // What operators rely on: servers that move, learners, health checks and metrics.
 #ifdef PAXOSCOPE_SERVERS
 
+#include <fstream>
+
 #include "serve_processes.h"
 #include "tests/text.h"
 
@@ -138,6 +140,34 @@ TEST_SUITE("serve operations") {
       servers[2].signal(SIGCONT);
       CHECK(eventually(healthy));
     }
+  }
+
+  TEST_CASE("a new cluster says whom it waits for, until --found-without leaves that server out") {
+    const Scratch scratch;
+    const std::vector<int> ports = free_ports(5);
+    const std::string peers =
+        "1=" + std::to_string(ports[0]) + ",2=" + std::to_string(ports[1]) + ",3=" + std::to_string(ports[2]);
+    const auto start = [&](size_t id, const Words& options) {
+      return std::make_unique<Process>(Words{"serve", "--id", std::to_string(id), "--peers", peers, "--data",
+                                             scratch.file(std::to_string(id)), "--clients", "off", "--page",
+                                             std::to_string(ports[2 + id])} +
+                                           options,
+                                       true);
+    };
+    CHECK(includes(start(1, {"--found-without", "3,x"})->line(), "--found-without: 'x' is not a server ID"));
+    std::ofstream(scratch.file("server.toml")) << "found_without = [3]\n";
+    auto first = start(1, {}), second = start(2, {"--config", scratch.file("server.toml")});
+    CHECK(includes(first->line_with("waiting for server 3"), "--found-without"));
+    const std::string health = http(ports[3], "GET /health");
+    CHECK(health.starts_with("503"));
+    CHECK(includes(health, "waiting for server 3"));
+
+    first.reset();
+    first = start(1, {"--found-without", "3"});
+    first->line_with("server 1 is at");
+    CHECK(eventually([&] { return http(ports[3], "PUT /keys/x", "1").starts_with("20"); }));
+    first.reset();
+    CHECK(includes(start(1, {"--found-without", "3"})->line(), "--found-without is ignored"));
   }
 
   TEST_CASE("/metrics counts, and the --metrics port offers nothing else") {

@@ -108,6 +108,23 @@ TEST_CASE_FIXTURE(NewCluster,
   CHECK(first_answer(1) == "monday");
 }
 
+TEST_CASE_FIXTURE(NewCluster, "backups: a new cluster waits for a server with --restore that starts late") {
+  cluster.found({{}, {}, {}}, monday);
+  cluster.crash(0);
+  CHECK(first_answer(1) == "no answer");
+  restart(0, monday);
+  CHECK(first_answer(1) == "monday");
+}
+
+TEST_CASE_FIXTURE(NewCluster, "backups: founders with different backups restore neither") {
+  cluster.found({{}, {}, {}}, monday);
+  restart(2, friday);
+  CHECK(first_answer(1) == "no answer");
+  CHECK(call(1, {{"GET", "day"}}, kSecond).text.ends_with("servers 1, 3 were given different backups"));
+  restart(0, friday);
+  CHECK(first_answer(1) == "friday");
+}
+
 TEST_CASE_FIXTURE(NewCluster, "backups: a restored cluster accepts its own backup again, but no other") {
   cluster.found({{}, {}, {}}, monday, {}, 3);
   for (const MachineId machine : {0, 1, 2}) REQUIRE(first_answer(machine) == "monday");

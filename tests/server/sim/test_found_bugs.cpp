@@ -168,8 +168,8 @@ TEST_CASE("a removal at a server that has missed a join does not remove the new 
     CAPTURE(std::string(protocol->info().id));
     Testbed testbed({.protocol = protocol, .seed = 1});
     Cluster& cluster = testbed.cluster;
-    // Nobody has met server 3, so nobody knows whether it can apply conditional entries.
     cluster.found({{}, {}, {}});
+    REQUIRE(serves_write_soon(testbed, 2));
     cluster.crash(2);
     REQUIRE(serves_write_soon(testbed, 0));
     const MachineId joiner = cluster.add_machine();
@@ -332,7 +332,7 @@ ServerReply open_library_session(Testbed& testbed, MachineId machine) {
 TEST_CASE("a founding member that has never started does not prevent sessions") {
   Testbed testbed({.protocol = server_protocols().front(), .seed = 1});
   testbed.cluster.found({{}, {}, {}});
-  testbed.cluster.crash(2);
+  testbed.cluster.leave_out(2);
   while (testbed.id_on(0) == 0) testbed.sleep(10);
   CHECK(open_library_session(testbed, 0).type == ServerReply::Type::integer);
 }

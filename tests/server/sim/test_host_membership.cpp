@@ -63,7 +63,8 @@ struct Server {
                               paths};
   PeerDialer dialer{roster, options, false, network};
   RegisterQuorums quorums;
-  PeerAdmission admission{roster, quorums, dialer, network, true, log, paths};
+  FoundingGate gate;
+  PeerAdmission admission{roster, gate, quorums, dialer, network, true, log, paths};
 };
 
 TEST_CASE("host: servers get their IDs in the order of the log, also when it is applied again") {

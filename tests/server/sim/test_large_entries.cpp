@@ -191,6 +191,7 @@ TEST_CASE("large entries: an isolated follower catches up over a slow link, with
                                   .peer_queue_bytes = 10'000'000};
     testbed.cluster.found({settings, settings, settings});
     REQUIRE(testbed.insist("a write", [&] { return serves_write(testbed, 0); }));
+    testbed.sleep(kSecond);  // With ballot leader election, the servers agree only after a few rounds.
     const MachineId leader = testbed.cluster.status(0).value_or(NodeStatus{}).leader - 1;
     const MachineId follower = (leader + 1) % 3;
     testbed.cluster.schedule(

@@ -12,7 +12,7 @@ struct SlowElections : RunningCluster {
   SlowElections(const Protocol<Payload>* protocol, uint64_t seed)
       : RunningCluster(protocol, seed, std::vector<ServerSettings>(5, {.election_ms = 4'000})) {
     for (MachineId machine = 0; machine < 5; ++machine) write(machine);
-    sleep(10 * kSecond);  // With ballot leader election, the servers agree only after a few rounds.
+    sleep(30 * kSecond);  // With ballot leader election, the servers agree only after a few rounds.
     leader = status(0).leader - 1;
     for (MachineId machine = 0; machine < 5; ++machine)
       if (machine != leader) followers.push_back(machine);

@@ -12,7 +12,7 @@ TEST_CASE(
     for (TimeUs offset = -30 * kMillisecond; offset <= 30 * kMillisecond; offset += kMillisecond) {
       CAPTURE(offset);
       RunningCluster test(protocol, 1, {{}, {}, {}});
-      test.cluster.crash(2);
+      test.cluster.leave_out(2);
       test.write(0);
       test.write(1);
       decltype(test.send(0, {})) reply;

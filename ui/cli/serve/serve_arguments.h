@@ -37,6 +37,7 @@ struct ServeArguments {
   bool learner = false;
   std::optional<ServeRegisterArguments> register_options;  ///< Set for serve-register.
   bool explain = false;                                    ///< Tell watchers the rule behind each step.
+  std::string found_without;  ///< The IDs of absent founders, separated by commas.
 };
 
 /// Returns the error message for a protocol that exists only in the simulator, or "" for any other ID.

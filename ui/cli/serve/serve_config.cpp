@@ -42,8 +42,8 @@ Result<std::string> scalar_setting_text(const Setting& setting) {
   return setting.text;
 }
 
-/// Accepts the flag's own syntax, a list of "ID=ADDRESS" strings, or a table from ids to addresses.
-Result<std::string> peers_setting_text(const Setting& peers) {
+/// Accepts the flag's own syntax, a list of its items, or a table from ids to addresses.
+Result<std::string> servers_setting_text(const Setting& peers) {
   if (peers.items.empty()) return scalar_setting_text(peers);
   std::string text;
   for (const Setting& peer : peers.items) {
@@ -78,7 +78,7 @@ Result<std::string> setting_as_argument(const Setting& setting, const CLI::Optio
                                         const std::string& path) {
   const std::string& name = option.get_lnames().front();
   if (option.get_expected_min() == 0) return switch_setting_text(setting);
-  if (name == "peers") return peers_setting_text(setting);
+  if (name == "peers" || name == "found-without") return servers_setting_text(setting);
   if (name.ends_with("-ms")) return milliseconds_setting_text(setting);
   Result<std::string> text = scalar_setting_text(setting);
   const std::set<std::string> paths = {"data", "restore", "trace", "file", "tls"};

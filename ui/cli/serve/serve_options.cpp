@@ -23,6 +23,10 @@ void add_common_serve_options(CLI::App& command, ServeArguments& to, uint32_t ma
       "All servers, including this one, separated by commas: ID=HOST:PORT, or ID=PORT for loopback.\n"
       "Stored in the data directory on the first start.");
   command.add_option(
+      "--found-without", to.found_without,
+      "Found a new cluster without these servers of --peers (IDs, separated by commas), which can start\n"
+      "later. Pass it to all the others, on their first start only. Default: wait for every server.");
+  command.add_option(
       "--at", to.at,
       "Address at which peers reach this server (HOST:PORT or PORT). If it has changed since the\n"
       "last start, the server announces it to the others.");

@@ -18,12 +18,14 @@ constexpr const char* kEnding = ".log";
 // The records have the same layout in all versions. Version 2 may hold log entries that a reader of version 1 would silently ignore.
 // Version 3 also stores which peers have been upgraded to it. Version 4 may hold the records of multipaxos/slot_changes.h.
 // Version 5 also stores a register's quorum sizes and the state of a restore, and a file may continue the one before it.
-constexpr std::string_view kVersion = "paxoscope log 5", kFourthLogVersion = "paxoscope log 4", kThirdLogVersion = "paxoscope log 3";
+// Version 6 also stores whether the cluster has been founded, and whether the directory is an older copy.
+constexpr std::string_view kVersion = "paxoscope log 6", kFifthLogVersion = "paxoscope log 5";
+constexpr std::string_view kFourthLogVersion = "paxoscope log 4", kThirdLogVersion = "paxoscope log 3";
 constexpr std::string_view kSecondLogVersion = "paxoscope log 2", kFirstLogVersion = "paxoscope log 1";
 constexpr size_t kDigits = 16;
 const std::string kJoinAnew =
-    "Replace this server: remove it with MEMBERS REMOVE, then start it with --join and an empty data directory. If the protocol has fixed "
-    "members, move the data to a new cluster";
+    "Keep this directory. If the other servers have a majority, remove this one with MEMBERS REMOVE, then start it with --join and a new "
+    "data directory. Otherwise, or if the protocol has fixed members, restore a backup into a new cluster";
 
 /// A whole record that stands behind `at`, where there is none; npos: none follows.
 size_t later_record(std::string_view log, size_t at, uint64_t seed) {
@@ -109,7 +111,8 @@ Result<void, StorageError> LogFiles::load(const Visit& visit) {
                              "If this server did not crash, check its disk");
     if (content.records.size() < 2) continue;
     const std::string_view version = content.records[0].payload;
-    if (version != kVersion && version != kFourthLogVersion && version != kThirdLogVersion && version != kSecondLogVersion && version != kFirstLogVersion)
+    if (version != kVersion && version != kFifthLogVersion && version != kFourthLogVersion &&
+        version != kThirdLogVersion && version != kSecondLogVersion && version != kFirstLogVersion)
       return tl::unexpected<StorageError>({folder_.path() + "/" + name + " was written by an incompatible version of this program", false});
     // A log has its full size before its first record is written, so a crash never leaves it short. If it is, records are
     // missing, unless unused space still follows the last one.

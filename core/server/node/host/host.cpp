@@ -52,7 +52,9 @@ Result<std::unique_ptr<Host>, NodeFailure> Host::start(Startup startup, const Ho
     return tl::unexpected<NodeFailure>(loaded.error());
   host->restore_gate_.observe_log();
   // Loading a large snapshot takes time, which must not count against the replica's timeouts.
-  host->replica_.start_clock(ports.runtime.now_ms());
+  // A waiting founder's timeouts begin with its cluster, unless it has nobody to wait for.
+  if (!host->founding_gate_.is_closed() || count_of(host->identity().first) == 1)
+    host->replica_.start_clock(ports.runtime.now_ms());
   host->context_.scheduler.wake();
   return host;
 }
@@ -68,6 +70,7 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
                .scheduler = RoundScheduler(ports.runtime, [this] { round(); })},
       roster_(initial.stored.metadata.identity, context_.paths),
       state_(ports.machine, roster_, context_.paths),
+      founding_gate_(initial.stored.metadata.founding),
       restore_gate_(initial.stored.metadata.restore, state_.backup()),
       replica_(std::move(replica), identity(), context_),
       storage_(context_, ports, limits, replica_, state_,
@@ -76,11 +79,12 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
                     [this](const StorageError& error) {
                       fail_with({error.text, true});
                     }}),
-      requests_(context_, ports.machine, limits, replica_, roster_, state_, restore_gate_, storage_),
+      requests_(context_, ports.machine, limits, replica_, roster_, state_, founding_gate_, restore_gate_,
+                storage_),
       peers_(context_,
              {initial.uses_tls, initial.quorums,
               AddressBook(address(), initial.moved, initial.stored.metadata.contacts)},
-             replica_, roster_, state_, restore_gate_, storage_.snapshots()),
+             replica_, roster_, state_, founding_gate_, restore_gate_, storage_.snapshots()),
       membership_(context_, limits, replica_, roster_, state_, storage_.wal(), requests_, peers_.dialer()) {}
 
 void Host::stop() {
@@ -118,10 +122,17 @@ void Host::fail_with(NodeFailure failure) {
 void Host::round() {
   if (!running()) return context_.replies.deliver();
   const int64_t now_ms = context_.runtime.now_ms();
+  if (peers_.is_outdated()) return stop_as_outdated(now_ms);
+  if (peers_.advance_founding(now_ms)) take_part(now_ms);
   if (storage_.wal().paused()) {
     // To the protocol, a server with a full disk is paused: it gets no time and no messages.
     peers_.discard_messages();
     requests_.reject_for_full_disk();
+  } else if (founding_gate_.is_closed()) {
+    // To the protocol, a waiting founder is cut off: its messages are lost, and it gets no requests.
+    peers_.discard_messages();
+    requests_.reject_until_restored();
+    step_replica(now_ms);
   } else {
     requests_.reject_until_restored();
     step_replica(now_ms);
@@ -133,7 +144,7 @@ void Host::round() {
   }
   peers_.maintain(now_ms);
   write_wal(now_ms);
-  if (membership_.announce_leader()) requests_.leader_changed();
+  if (!founding_gate_.is_closed() && membership_.announce_leader()) requests_.leader_changed();
   membership_.maintain(now_ms);
   if (!running()) return;
   storage_.maintain_snapshots(now_ms);
@@ -141,6 +152,20 @@ void Host::round() {
   context_.replies.deliver();
   context_.scheduler.wake_at(next_deadline_ms());
   context_.observer->flush();
+}
+
+/// The finding is stored first, because the peers might not notice the copy again after a few more starts.
+void Host::stop_as_outdated(int64_t now_ms) {
+  if (!std::exchange(is_marked_outdated_, true)) storage_.metadata_changed();
+  if (is_metadata_durable() || storage_.wal().paused())
+    return fail_with(outdated_directory(context_.options));
+  write_wal(now_ms);
+}
+
+void Host::take_part(int64_t now_ms) {
+  replica_.start_clock(now_ms);
+  for (const ServerId peer : servers_in(roster_.wanted()))
+    if (context_.network.connected(peer)) peer_connected(peer);
 }
 
 void Host::step_replica(int64_t now_ms) {
@@ -159,11 +184,14 @@ void Host::write_wal(int64_t now_ms) {
   if (roster_.take_changed()) storage_.metadata_changed();
   if (peers_.take_quorums_changed()) storage_.metadata_changed();
   if (restore_gate_.take_changed()) storage_.metadata_changed();
+  if (founding_gate_.take_changed()) storage_.metadata_changed();
+  if (is_metadata_durable()) peers_.report_stored(*stored_state(), now_ms);
   storage_.write_wal([this] { return metadata(); }, now_ms);
 }
 
 ServerMetadata Host::metadata() const {
-  ServerMetadata metadata = {.identity = identity(), .restore = restore_gate_.record()};
+  ServerMetadata metadata = {
+      .identity = identity(), .restore = restore_gate_.record(), .founding = founding_gate_.record()};
   peers_.record(metadata);
   return metadata;
 }
@@ -186,6 +214,7 @@ void Host::peer_connected(ServerId peer) {
   if (!running()) return;
   replica_->reconnected(peer);
   requests_.peer_connected(peer);
+  peers_.peer_connected(peer);
   context_.scheduler.wake();
 }
 
@@ -214,13 +243,16 @@ void Host::receive_message(ServerId from, std::string_view bytes) {
 void Host::receive_apart(ServerId from, RecordKind kind, std::string_view payload) {
   if (!running()) return;
   replica_.record_arrived(from);
-  if (PartRequest request; kind == RecordKind::ask && decode_exactly(payload, request))
-    storage_.answer(from, request);
-  else if (PartAnswer answer; kind == RecordKind::answer && decode_exactly(payload, answer))
+  if (PartRequest request; kind == RecordKind::ask && decode_exactly(payload, request)) {
+    // A waiting founder cannot be part of a quorum, so it answers no probe.
+    if (!founding_gate_.is_closed()) storage_.answer(from, request);
+  } else if (PartAnswer answer; kind == RecordKind::answer && decode_exactly(payload, answer)) {
     receive_answer(from, answer);
+  }
 }
 
 void Host::receive_answer(ServerId from, const PartAnswer& answer) {
+  if (peers_.receive_notice(from, answer)) return;
   if (is_notice(answer)) return membership_.receive_notice(from, answer);
   if (LogIndex progress = 0; answer.to.position == kProbeIndex && decode_exactly(answer.part, progress)) {
     membership_.probe_answered(from, answer.to.number, progress);
@@ -245,7 +277,7 @@ NodeStatus Host::status() const {
   status.own = address();
   status.incarnation = identity().incarnation;
   status.epoch = facts.leads ? facts.leads : replica_->aims().follows;
-  status.leader = replica_.shown_leader().owner;
+  status.leader = founding_gate_.is_closed() ? 0 : replica_.shown_leader().owner;
   status.applied = state_.applied();
   status.length = facts.length;
   status.begins = replica_->durable().facts().gone;

@@ -22,6 +22,7 @@
 #include "node/host/peers/host_peers.h"
 #include "node/host/requests/host_requests.h"
 #include "node/host/startup.h"
+#include "node/host/state/founding_gate.h"
 #include "node/host/state/replicated_state.h"
 #include "node/host/state/restore_gate.h"
 #include "node/host/state/roster.h"
@@ -31,7 +32,7 @@
 namespace paxoscope::native {
 
 /// The applied index never decreases, and requests are settled only after every committed entry is applied.
-/// The replica takes no step while the disk is full.
+/// The replica takes no step while the disk is full, and exchanges nothing until the cluster is founded.
 class Host {
  public:
   using JoinReply = HostMembership::JoinReply;
@@ -107,6 +108,8 @@ class Host {
        const HostLimits& limits);
 
   void round();
+  void stop_as_outdated(int64_t now_ms);
+  void take_part(int64_t now_ms);
   void step_replica(int64_t now_ms);
   void write_wal(int64_t now_ms);
   int64_t next_deadline_ms() const;
@@ -117,11 +120,13 @@ class Host {
 
   HostObserver no_observer_;
   std::optional<NodeFailure> failure_;
+  bool is_marked_outdated_ = false;
 
   // Each of these refers only to those above it. The storage reports upwards through two callbacks.
   HostContext context_;
   Roster roster_;
   ReplicatedState state_;
+  FoundingGate founding_gate_;
   RestoreGate restore_gate_;
   LocalReplica replica_;
   HostStorage storage_;

@@ -71,7 +71,7 @@ void HostedNode::bring_state(std::shared_ptr<Parts> parts, Done done) {
 }
 
 std::optional<Ending> HostedNode::restore_refusal() const {
-  return host().restore_gate().refusal();
+  return host().requests().local_read_refusal();
 }
 
 BackupId HostedNode::restored_from() const {

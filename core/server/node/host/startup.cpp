@@ -48,6 +48,15 @@ std::string rename_option(std::string error, std::string_view flag, std::string_
   return at == std::string::npos ? error : error.replace(at, flag.size(), name);
 }
 
+NodeFailure outdated_directory(const NodeOptions& options) {
+  return {
+      concat("the data directory ", options.data,
+             " is an older copy, which lacks votes or entries that the other servers rely on; start this "
+             "server with its current directory. If that is lost, replace the server, or restore a backup "
+             "into a new cluster"),
+      true};
+}
+
 Startup::Startup(NodeCore::Protocols protocols, const NodeOptions& options, bool uses_tls)
     : protocols_(protocols), state_{options, {}, uses_tls} {
   std::ranges::stable_sort(state_.options.servers, {}, &ServerAddress::id);
@@ -67,8 +76,10 @@ Result<Startup, NodeFailure> Startup::load(NodeCore::Protocols protocols, const 
     return tl::unexpected<NodeFailure>(
         {concat("the data directory ", options.data,
                 " is corrupt: the WAL file with the entries up to index ", stored.metadata.omitted_to,
-                " is missing; replace this server"),
+                " is missing; keep the directory, and replace this server if the others have a majority, or "
+                "else restore a backup"),
          true});
+  if (stored.metadata.is_outdated) return tl::unexpected<NodeFailure>(outdated_directory(options));
   if (const std::string warning = storage.load_warning(); !warning.empty()) options.warn(warning);
   const auto identified = stored.durable           ? startup.resume()
                           : options.join.port != 0 ? startup.prepare_join(draw_directory_id(runtime))
@@ -137,6 +148,7 @@ Result<void, NodeFailure> Startup::found_cluster(uint64_t directory) {
   if (count_of(identity.first) > kMaxServers)
     return bad_input("a cluster can have at most ", kMaxServers, " servers at a time");
   identity.wanted = identity.first;
+  state_.stored.metadata.founding.pending = true;
   return {};
 }
 
@@ -184,6 +196,7 @@ Result<InitialHostState, NodeFailure> Startup::finish() && {
   if (options.at.port != 0) own = {identity.id, options.at.host, options.at.port};
   state_.moved = own != known_to_peers;
   if (auto secure = check_tls_is_kept(); !secure) return tl::unexpected<NodeFailure>(secure.error());
+  if (auto valid = check_absent_founders(); !valid) return tl::unexpected<NodeFailure>(valid.error());
   const Result<RegisterQuorums> quorums = RegisterQuorums::choose(state_.stored, options);
   if (!quorums) return bad_input(quorums.error().text);
   state_.quorums = *quorums;
@@ -193,6 +206,28 @@ Result<InitialHostState, NodeFailure> Startup::finish() && {
                         " already belongs to server ", identity.id, ", a founding member of its cluster"));
   ++identity.incarnation;
   return std::move(state_);
+}
+
+/// Two minorities could each found a cluster of their own.
+Result<void, NodeFailure> Startup::check_absent_founders() const {
+  const NodeOptions& options = state_.options;
+  const ServerMetadata& metadata = state_.stored.metadata;
+  if (options.found_without.empty()) return {};
+  if (!metadata.founding.pending) {
+    options.warn(
+        concat(options.names.found_without,
+               " is ignored, because the cluster has been founded; remove it, so that a start in the "
+               "wrong directory cannot found another one"));
+    return {};
+  }
+  for (const ServerId id : options.found_without)
+    if (id == metadata.identity.id || metadata.identity.find(id) == nullptr)
+      return bad_input(options.names.found_without, " names server ", id,
+                       ", but it may name only other servers in ", options.names.servers);
+  const ServerSet founders = metadata.identity.first;
+  if (count_of(founders & ~set_of(options.found_without)) >= majority_of(founders)) return {};
+  return bad_input(options.names.found_without, " must leave a majority: at least ", majority_of(founders),
+                   " of the ", count_of(founders), " servers");
 }
 
 /// The data directory supplies addresses that the command line does not, so they are checked at every start.

@@ -31,6 +31,9 @@ struct InitialHostState {
 /// node shares with the command line name flags in their errors.
 std::string rename_option(std::string error, std::string_view flag, std::string_view name);
 
+/// Returns the error of a server whose data directory is an older copy (peers/rollback_guard.h).
+NodeFailure outdated_directory(const NodeOptions& options);
+
 class Startup {
  public:
   /// Reads the WAL, and checks that the options agree with it. `protocols` must outlive the result.
@@ -57,6 +60,7 @@ class Startup {
   Result<void, NodeFailure> found_cluster(uint64_t directory);
   Result<void, NodeFailure> prepare_join(uint64_t directory);
   Result<void, NodeFailure> check_tls_is_kept() const;
+  Result<void, NodeFailure> check_absent_founders() const;
 
   NodeCore::Protocols protocols_;
   InitialHostState state_;

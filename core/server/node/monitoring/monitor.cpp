@@ -159,8 +159,10 @@ void Monitor::health(HealthReply reply) const {
     if (const auto first = first_needed_certificate(node.metrics())) add_certificate_health(*first, json);
     std::exchange(*waiting, nullptr)(json["healthy"].get<bool>(), json_line(json) + "\n");
   };
-  timer->async_wait([finish](boost::system::error_code) {
-    finish({Ending::Kind::never, concat("no quorum answered within ", kHealthTimeout.count(), " ms")});
+  timer->async_wait([finish, &node = node_](boost::system::error_code error) {
+    if (error) return;
+    finish(node.restore_refusal().value_or(
+        Ending{Ending::Kind::never, concat("no quorum answered within ", kHealthTimeout.count(), " ms")}));
   });
   check_(finish);
 }

@@ -18,6 +18,7 @@ void RegisterFrontend::check_quorum(NodeCore::Done done) {
     read.value(RegisterRequest{false, kRegisterKey, ""});
     return node_.propose(read.bytes(), std::move(done));
   }
+  if (const std::optional<Ending> refusal = node_.restore_refusal()) return done(*refusal);
   // A local read would succeed without a quorum, so connections are counted instead.
   const NodeStatus status = node_.status();
   const auto connected = std::ranges::count_if(status.members, [&](const NodeStatus::Member& member) {

@@ -112,6 +112,15 @@ MachineId Cluster::found(const std::vector<ServerSettings>& servers, const Backu
   return chosen.front();
 }
 
+void Cluster::leave_out(MachineId absent) {
+  for (MachineId machine = 0; machine < machines(); ++machine) {
+    Launch flagged = launch(machine);
+    flagged.found_without = {launch(absent).id};
+    crash(machine);
+    if (machine != absent) start(machine, flagged);
+  }
+}
+
 void Cluster::start(MachineId machine, Launch launch) {
   state_->machines[machine].start(std::move(launch));
 }
@@ -133,6 +142,15 @@ void Cluster::crash(MachineId machine) {
 
 void Cluster::wipe(MachineId machine) {
   state_->machines[machine].wipe();
+}
+
+void Cluster::switch_directory(MachineId machine) {
+  crash(machine);
+  state_->machines[machine].switch_directory();
+}
+
+void Cluster::copy_directory(MachineId machine) {
+  state_->machines[machine].disk().copy_directory();
 }
 
 Backup Cluster::back_up(MachineId machine, std::string_view path) const {

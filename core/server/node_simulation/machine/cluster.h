@@ -119,6 +119,9 @@ class Cluster {
   /// new machines.
   MachineId found(const std::vector<ServerSettings>& servers, const Backup& restore = {},
                   const std::vector<MachineId>& reuse = {}, size_t restorers = 1);
+  /// Stops a founder of the first cluster, and restarts the others with --found-without. Call it right after
+  /// found().
+  void leave_out(MachineId absent);
   /// Starts a server, unless one is running on the machine. A server that a fault ends is restarted with the
   /// same launch; after the other kinds of Exit, and after stop() or crash(), it stays down.
   void start(MachineId machine, Launch launch);
@@ -130,6 +133,11 @@ class Cluster {
   void crash(MachineId machine);
   /// Erases the disk of a machine whose server has ended.
   void wipe(MachineId machine);
+  /// Cuts the power, and makes the machine's later servers start in its other data directory, which is empty
+  /// at first. The next call switches back.
+  void switch_directory(MachineId machine);
+  /// Replaces the machine's other data directory with a copy of the current one.
+  void copy_directory(MachineId machine);
   /// Copies the file at a path that SNAPSHOT returned. Returns null if it is gone.
   [[nodiscard]] Backup back_up(MachineId machine, std::string_view path) const;
   /// Returns whether the file at such a path would survive a power loss.

@@ -198,6 +198,14 @@ void Disk::lose_power(Rng& random) {
 void Disk::wipe() {
   names_.clear();
   durable_names_.clear();
+  other_names_.clear();
+}
+
+void Disk::copy_directory() {
+  other_names_.clear();
+  for (const auto& [name, file] : names_)
+    other_names_[name] =
+        std::make_shared<File>(File{file->cached, file->cached, file->reserved, file->reserved, {}});
 }
 
 std::optional<std::string> Disk::peek(const std::string& name) const {

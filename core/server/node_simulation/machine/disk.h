@@ -30,6 +30,13 @@ class Disk {
   void halt_after(uint32_t calls) { calls_left_ = calls; }
   void lose_power(Rng& random);
   void wipe();
+  /// Replaces the second directory with a copy of this one, as a snapshot of the file system would.
+  void copy_directory();
+  /// Exchanges the directory with a second one, which is empty at first. Nothing may be unsynced.
+  void switch_directory() {
+    std::swap(names_, other_names_);
+    durable_names_ = names_;
+  }
 
   /// While the disk is full, only reserved space can be written.
   void set_full(bool full) { full_ = full; }
@@ -81,6 +88,7 @@ class Disk {
   Rng errors_;
   Names names_;
   Names durable_names_;
+  Names other_names_;
   std::optional<uint32_t> calls_left_;
   bool full_ = false;
   bool failing_ = false;

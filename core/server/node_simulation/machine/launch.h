@@ -40,11 +40,13 @@ using Backup = std::shared_ptr<const std::string>;
 
 struct Launch {
   ServerSettings settings = {};
-  ServerId id = 0;                        ///< --id, for a founding member.
-  std::vector<ServerAddress> peers = {};  ///< --peers, for a founding member.
-  ServerAddress join = {};                ///< --join, unless its port is 0. The machine supplies --at.
-  bool learner = false;                   ///< --learner.
-  Backup restore = {};                    ///< --restore.
+  ServerId id = 0;                           ///< --id, for a founding member.
+  std::vector<ServerAddress> peers = {};     ///< --peers, for a founding member.
+  ServerAddress join = {};                   ///< --join, unless its port is 0. The machine supplies --at.
+  bool learner = false;                      ///< --learner.
+  Backup restore = {};                       ///< --restore.
+  std::vector<ServerId> found_without = {};  ///< --found-without.
+  QuorumSizes quorums = {};                  ///< --read-quorum and --write-quorum.
 };
 
 }  // namespace paxoscope::native::sim

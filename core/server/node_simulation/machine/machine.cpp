@@ -42,7 +42,7 @@ void Machine::start(Launch launch) {
   if (process_) return;
   launch_ = std::move(launch);
   enabled_ = true;
-  if (!has_identity_ && surroundings_.recorder != nullptr)
+  if (!has_identity_ && !in_wrong_directory_ && surroundings_.recorder != nullptr)
     traced_cluster_ = surroundings_.recorder->cluster();
   start_process();
 }
@@ -62,7 +62,8 @@ void Machine::start_process() {
   if (moved_ || launch_.join.port != 0) setup.at = address();
   if (has_identity_ && random_.chance_permille(500)) {
     surroundings_.simulation.count(FaultEffect::restarted_without_flags);
-    setup.launch = {.settings = launch_.settings, .restore = launch_.restore};
+    setup.launch = {
+        .settings = launch_.settings, .restore = launch_.restore, .found_without = launch_.found_without};
   }
   setup.client_port = client_port_;
   setup.library_port = library_port_;
@@ -77,6 +78,7 @@ void Machine::start_process() {
       traced_server_ = host.identity().id;
       log(concat("server ", traced_server_, " is at ", text_of(host.address()), ": ",
                  describe(launch_.settings)));
+      if (in_wrong_directory_) return std::make_unique<HostObserver>();
       return surroundings_.recorder->observe(host, traced_cluster_);
     };
   }
@@ -111,8 +113,15 @@ void Machine::change_address() {
 void Machine::wipe() {
   PAXO_ASSERT(!process_);
   disk_.wipe();
-  enabled_ = has_identity_ = false;
+  enabled_ = has_identity_ = other_has_identity_ = in_wrong_directory_ = false;
   traced_server_ = 0;
+}
+
+void Machine::switch_directory() {
+  PAXO_ASSERT(!process_);
+  disk_.switch_directory();
+  std::swap(has_identity_, other_has_identity_);
+  in_wrong_directory_ = !in_wrong_directory_;
 }
 
 // --- Ending
@@ -154,7 +163,7 @@ void Machine::on_exit(Exit exit, const std::string& reason) {
 void Machine::remove_process(Exit exit, const std::string& reason) {
   if (surroundings_.recorder != nullptr) {
     log(concat("the process has ended", reason.empty() ? "" : ": ", reason));
-    if (host() != nullptr)
+    if (host() != nullptr && !in_wrong_directory_)
       trace(traces::stop_event(exit == Exit::crashed ? traces::StopReason::crash : traces::StopReason::exit));
   }
   has_identity_ = has_identity_ || process_->has_written();
@@ -168,7 +177,7 @@ void Machine::remove_process(Exit exit, const std::string& reason) {
 void Machine::set_paused(bool paused) {
   if (!process_ || std::exchange(paused_, paused) == paused) return;
   process_->set_paused(paused);
-  if (surroundings_.recorder == nullptr || host() == nullptr) return;
+  if (surroundings_.recorder == nullptr || host() == nullptr || in_wrong_directory_) return;
   trace(paused ? traces::stop_event(traces::StopReason::pause)
                : traces::plain_event(traces::LineKind::resume));
 }

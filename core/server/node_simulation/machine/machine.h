@@ -48,6 +48,9 @@ class Machine {
   /// Restarts no server any more.
   void disable() { enabled_ = false; }
   void wipe();
+  /// Makes later servers start in the machine's other data directory. Requires a power loss since the last
+  /// one.
+  void switch_directory();
 
   // Each of these ends the server, if there is one. It is restarted `downtime` after its end.
   void terminate(TimeUs downtime);
@@ -92,6 +95,8 @@ class Machine {
   Launch launch_;
   bool enabled_ = false;
   bool has_identity_ = false;  ///< The data directory says which server it belongs to.
+  bool other_has_identity_ = false;
+  bool in_wrong_directory_ = false;  ///< Such a server is left out of the trace, which has one state per ID.
   bool paused_ = false;
   TimeUs downtime_after_exit_ = 0;
   uint64_t restarts_ = 0;  ///< Counts the scheduled restarts. Only the last one happens.

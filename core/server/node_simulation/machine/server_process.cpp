@@ -86,6 +86,9 @@ NodeOptions ServerProcess::node_options() const {
   options.join = launch.join;
   options.at = setup_.at;
   options.learner = launch.learner;
+  options.found_without = launch.found_without;
+  options.read_quorum = launch.quorums.read;
+  options.write_quorum = launch.quorums.write;
   options.data = concat("disk", setup_.machine);
   options.election_ms = launch.settings.election_ms;
   options.patience_ms = launch.settings.timeout_ms;

@@ -167,7 +167,8 @@ void BackupTasks::restore() {
   inventory_.found(machines);
   is_first_cluster_ = false;
 
-  if (!await_restore(backup.values, restorers)) return;
+  if (machines.size() > 1 && random_.chance_permille(300)) delay_start(machines.front(), machines.back());
+  if (!await_restore(backup.values)) return;
   recorder_.begin_history(backup.values);
   clients_.resume_sessions(backup.began, backup.ended);
   clients_.resume();
@@ -197,16 +198,24 @@ std::vector<MachineId> BackupTasks::stop_cluster(size_t next_size) {
   return reused;
 }
 
-bool BackupTasks::await_restore(const std::vector<std::string>& values, size_t restorers) {
+void BackupTasks::delay_start(MachineId machine, MachineId other) {
+  testbed_.cluster.crash(machine);
+  testbed_.sleep(random_.between(1, kSecond));
+  if (serves_write(testbed_, other))
+    testbed_.fail(Check::backup, "a new cluster took a write before the server with --restore had started");
+  if (!testbed_.failure()) testbed_.cluster.start(machine, testbed_.cluster.launch(machine));
+}
+
+bool BackupTasks::await_restore(const std::vector<std::string>& values) {
   CommandWords read{"MGET"};
   for (Key key = 0; key < kKeys; ++key) read.emplace_back(key_name(key));
   return testbed_.insist("the restore", [&] {
-    const MachineId machine = inventory_.entries()[random_.below(restorers)].machine;
+    const MachineId machine = inventory_.entries()[random_.below(inventory_.entries().size())].machine;
     const CommandWords mode{random_.chance_permille(500) ? "READONLY" : "READWRITE"};
     const ServerReply reply = testbed_.call(machine, {mode, read}, kSnapshotPatience);
     if (reply.elements.size() != kKeys) return false;
     if (values_in(reply.elements) != values)
-      testbed_.fail(Check::backup, "a server that was given --restore answered without the backup's values",
+      testbed_.fail(Check::backup, "a server of a restored cluster answered without the backup's values",
                     testbed_.id_on(machine));
     return true;
   });

@@ -35,8 +35,10 @@ class BackupTasks {
   void restore();
   /// Stops the cluster. Returns the machines that the next one uses again, for its servers 1, 2, 3….
   std::vector<MachineId> stop_cluster(size_t next_size);
-  /// Reads all keys at the first `restorers` servers until one answers, which must be with `values`.
-  bool await_restore(const std::vector<std::string>& values, size_t restorers);
+  /// Keeps the machine's server down for a while, during which a client tries to write at `other`.
+  void delay_start(MachineId machine, MachineId other);
+  /// Reads all keys at any server until one answers, which must be with `values`.
+  bool await_restore(const std::vector<std::string>& values);
 
   const ServerCase& played_;
   Testbed& testbed_;

@@ -5,6 +5,7 @@
 #include "node_simulation/workload/backup_tasks.h"
 #include "node_simulation/workload/case_driver.h"
 #include "node_simulation/workload/failover_drill.h"
+#include "node_simulation/workload/mistake_tasks.h"
 #include "node_simulation/workload/store_agreement.h"
 
 namespace paxoscope::native::sim::workload {
@@ -19,10 +20,12 @@ class CasePlayer {
         recorder_(testbed_, traces),
         clients_(played, testbed_, inventory_, recorder_),
         backups_(played, testbed_, inventory_, recorder_, clients_),
-        drill_(played, testbed_, inventory_, clients_) {}
+        drill_(played, testbed_, inventory_, clients_),
+        mistakes_(played, testbed_, inventory_) {}
 
   CaseResult play() {
     driver_.start_cluster();
+    mistakes_.disturb_founding();
     driver_.run_with_faults(
         [this] {
           clients_.start();
@@ -41,6 +44,8 @@ class CasePlayer {
   void perform(const CaseStep& task) {
     if (task.action == Action::failover)
       drill_.perform(task);
+    else if (is_mistake(task.action))
+      mistakes_.perform(task);
     else if (info_of(task.action).requirement == Requirement::snapshots)
       backups_.perform(task);
     else
@@ -88,6 +93,7 @@ class CasePlayer {
   SimulatedClients clients_;
   BackupTasks backups_;
   FailoverDrill drill_;
+  MistakeTasks mistakes_;
   StoreAgreement agreement_;
 };
 

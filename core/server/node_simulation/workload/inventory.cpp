@@ -60,6 +60,7 @@ void Inventory::judge_exit(const Notice& notice) {
     case Exit::disk_fault:
       return;
     case Exit::failed:
+      if (misconfiguring && notice.text.find("; correct or omit ") != std::string::npos) return;
       return fail(Check::recovery, " stopped or refused to start although its disk works");
     case Exit::removed:
       if (is_listed &&

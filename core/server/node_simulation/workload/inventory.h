@@ -45,7 +45,8 @@ class Inventory {
   [[nodiscard]] ServerSet voter_ids() const;
   [[nodiscard]] const std::deque<ServerEntry>& entries() const { return entries_; }
 
-  bool restoring = false;  ///< A server is given --restore although its cluster holds data.
+  bool restoring = false;       ///< A server is given --restore although its cluster holds data.
+  bool misconfiguring = false;  ///< A server is given options that contradict its data directory.
 
  private:
   void judge_exit(const Notice& notice);

@@ -315,7 +315,10 @@ void MembershipTasks::remove_during_join(ServerEntry& victim, bool is_healthy) {
 }
 
 void MembershipTasks::replace(ServerEntry& dead) {
-  if (!wait_until_settled()) return;
+  // A cluster that has not been founded would wait for the dead server.
+  if (!testbed_.insist("the founding", [&] { return serves_write(testbed_, dead.machine); }) ||
+      !wait_until_settled())
+    return;
   testbed_.cluster.crash(dead.machine);
   dead.role = ServerEntry::Role::destroyed;
   testbed_.sleep(kMillisecond);

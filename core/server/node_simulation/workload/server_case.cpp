@@ -14,7 +14,8 @@ std::vector<Action> draw_enabled_actions(Rng& random, const ProtocolInfo& protoc
   std::vector<Action> enabled;
   for (size_t i = 0; i < kActionCount; ++i) {
     const auto action = static_cast<Action>(i);
-    if (is_operator_task(action) != for_operator || !supports(protocol, action)) continue;
+    if (is_operator_task(action) != for_operator || is_mistake(action) || !supports(protocol, action))
+      continue;
     // Large values make a run several times slower.
     const uint32_t permille = action == Action::set_large ? 60 : for_operator ? 400 : 600;
     if (random.chance_permille(permille)) enabled.insert(enabled.end(), info_of(action).weight, action);
@@ -71,6 +72,21 @@ void limit_bandwidth(Rng& random, ServerCase& drawn) {
   for (ServerSettings& settings : drawn.servers) allow_for_large_values(settings);
 }
 
+void add_mistakes(Rng& random, ServerCase& drawn) {
+  const auto add = [&](Action action, TimeUs until) {
+    const CaseStep task = draw_steps(random, {action}, 1, until).front();
+    drawn.tasks.insert(std::ranges::lower_bound(drawn.tasks, task.at, {}, &CaseStep::at), task);
+  };
+  const size_t before = drawn.tasks.size();
+  if (random.chance_permille(200)) add(Action::wrong_directory, drawn.duration * 3 / 4);
+  if (random.chance_permille(60)) add(Action::wrong_settings, drawn.duration * 3 / 4);
+  if (!drawn.warm_up && random.chance_permille(500))
+    add(random.chance_permille(500) ? Action::absent_founder : Action::dissenting_founder, 1);
+  // A server that is away may miss the moves of all the others.
+  if (drawn.tasks.size() != before)
+    std::erase_if(drawn.faults, [](const Fault& fault) { return fault.kind == FaultKind::move; });
+}
+
 }  // namespace
 
 bool supports(const ProtocolInfo& protocol, Action action) {
@@ -114,6 +130,7 @@ ServerCase draw_server_case(const Protocol<Payload>& protocol, uint64_t seed) {
   if (operator_moves)
     std::erase_if(drawn.faults, [](const Fault& fault) { return fault.kind == FaultKind::move; });
   if (random.chance_permille(100)) limit_bandwidth(random, drawn);
+  add_mistakes(random, drawn);
   return drawn;
 }
 

@@ -37,7 +37,11 @@ enum class Action : uint8_t {
   // What the operator does.
   move,
   unsupported_join,  ///< A join of a kind that the protocol lacks, which must be refused.
-  failover,          ///< See failover_drill.h.
+  wrong_directory,   ///< This and the next three are in mistake_tasks.h.
+  wrong_settings,
+  absent_founder,
+  dissenting_founder,
+  failover,  ///< See failover_drill.h.
   snapshot,
   interrupted_snapshot,  ///< The server is killed while it writes a snapshot, and is then asked again.
   backup,
@@ -60,7 +64,7 @@ enum class Requirement : uint8_t { none, log, snapshots, reconfiguration, learne
 struct ActionInfo {
   const char* id;
   Requirement requirement;
-  uint32_t weight;  ///< How often it is drawn, relative to the others of the same actor.
+  uint32_t weight;  ///< How often it is drawn, relative to the others of the same actor. 0: see is_mistake().
 };
 
 /// In the order of the enumerators.
@@ -85,6 +89,10 @@ inline constexpr ActionInfo kActions[] = {
     {"library-once", Requirement::log, 8},
     {"move", Requirement::none, 2},
     {"unsupported-join", Requirement::none, 1},
+    {"wrong-directory", Requirement::none, 0},
+    {"wrong-settings", Requirement::none, 0},
+    {"absent-founder", Requirement::none, 0},
+    {"dissenting-founder", Requirement::none, 0},
     {"failover", Requirement::log, 3},
     {"snapshot", Requirement::snapshots, 3},
     {"interrupted-snapshot", Requirement::snapshots, 2},
@@ -109,6 +117,10 @@ constexpr const ActionInfo& info_of(Action action) {
 }
 constexpr bool is_operator_task(Action action) {
   return action >= Action::move;
+}
+/// These tasks are drawn on top of the others, in a fixed share of the seeds.
+constexpr bool is_mistake(Action action) {
+  return action >= Action::wrong_directory && action <= Action::dissenting_founder;
 }
 bool supports(const ProtocolInfo& protocol, Action action);
 

@@ -36,6 +36,13 @@ struct Hello {
   bool has_required_flags() const { return (incarnation & kRequiredFlags) == kRequiredFlags; }
   /// A request to join looks the same since 0.4.0, so such a server is refused only when it connects.
   bool is_supported() const { return has_required_flags() && (id == 0 || (incarnation & kSince07) != 0); }
+  bool has_commits() const { return (incarnation & kHasCommits) != 0; }
+  bool has_majority() const { return (incarnation & kHasMajority) != 0; }
+  /// Returns whether the sender has recorded another data directory for the recipient.
+  bool expects_other_than(uint64_t directory) const {
+    const uint32_t expected = incarnation & kFingerprintMask;
+    return expected != 0 && expected != fingerprint(directory);
+  }
   bool awaits_restore() const { return (incarnation & kAwaitsRestore) != 0; }
   uint32_t read_quorum() const { return address.port >> 8; }
   uint32_t write_quorum() const { return address.port & 0xffu; }

@@ -87,6 +87,7 @@ const HostPathInfo& info_of(HostPath path) {
       {backlog_probed, "backlog_probed", "An empty entry was proposed after a backlog of writes timed out"},
       {wal_segment_began, "wal_segment_began", "The WAL was continued in a new file, without a checkpoint"},
       {wal_segment_dropped, "wal_segment_dropped", "A WAL file was deleted after its entries were compacted"},
+      {founded, "founded", "A founder began to take part in its cluster"},
   };
   static_assert(std::size(kPaths) == kHostPathCount);
   const HostPathInfo& info = kPaths[static_cast<size_t>(path)];

@@ -80,8 +80,9 @@ enum class HostPath : uint8_t {
   backlog_probed,
   wal_segment_began,
   wal_segment_dropped,
+  founded,
 };
-inline constexpr size_t kHostPathCount = static_cast<size_t>(HostPath::wal_segment_dropped) + 1;
+inline constexpr size_t kHostPathCount = static_cast<size_t>(HostPath::founded) + 1;
 
 struct HostPathInfo {
   HostPath path;

@@ -20,7 +20,12 @@ void LocalReplica::step(int64_t now_ms) {
   if (clock_.paused_for() != 0 && clock_.paused_for() != leader_epoch().owner) clock_.resume(now_ms);
 }
 
+void LocalReplica::start_clock(int64_t now_ms) {
+  if (!std::exchange(clock_runs_, true)) clock_.start(now_ms);
+}
+
 void LocalReplica::advance_clock(int64_t now_ms) {
+  if (!clock_runs_) return;
   if (const uint32_t ticks = clock_.take_ticks(now_ms); ticks != 0) replica_->tick(ticks);
 }
 

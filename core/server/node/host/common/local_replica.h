@@ -28,7 +28,8 @@ class LocalReplica {
 
   // --- Time
 
-  void start_clock(int64_t now_ms) { clock_.start(now_ms); }
+  /// No time passes for the replica until the first call. Later calls have no effect.
+  void start_clock(int64_t now_ms);
   void advance_clock(int64_t now_ms);
   /// A leader then aborts its transfer, and any other server campaigns.
   void fire_election_timeout();
@@ -38,7 +39,9 @@ class LocalReplica {
   void record_arrived(ServerId from);
   [[nodiscard]] const ReplicaClock& clock() const { return clock_; }
   /// Returns when the replica's next timeout expires.
-  [[nodiscard]] int64_t deadline_ms() const { return clock_.time_after(facts_.timer_ticks); }
+  [[nodiscard]] int64_t deadline_ms() const {
+    return clock_runs_ ? clock_.time_after(facts_.timer_ticks) : kNoDeadline;
+  }
 
   // --- The cluster, as the replica knows it
 
@@ -57,6 +60,7 @@ class LocalReplica {
   Facts facts_ = {};
   Output<Payload> output_;
   ReplicaClock clock_;
+  bool clock_runs_ = false;
 };
 
 }  // namespace paxoscope::native

@@ -12,13 +12,14 @@ namespace {
 std::string blame_outsider(ServerId outsider, ServerId member) {
   return concat("server ", outsider, " belongs to a different cluster than server ", member,
                 ", such as the one from before a restore; stop server ", outsider,
-                ", or start it with its data directory for this cluster (an empty one if it never had one)");
+                " and keep its data directory, unless it is the other servers that have the wrong ones");
 }
 
 std::string blame_lost_directory(ServerId id, bool can_replace) {
   return concat(
-      "server ", id, " is no longer using its original data directory and has lost its votes and its log; ",
-      can_replace ? concat("run MEMBERS REMOVE ", id, ", then start it with --join and an empty directory")
+      "server ", id, " is no longer using its original data directory, which holds its votes and its log; ",
+      "restart it with that directory. If that is lost, ",
+      can_replace ? concat("run MEMBERS REMOVE ", id, ", then start it with --join and a new directory")
                   : std::string("this protocol cannot replace a server"),
       ". If it is meant to start a new cluster, stop the old cluster first");
 }
@@ -40,10 +41,10 @@ std::string explain_directory_conflict(ConflictParty first, ConflictParty second
   const bool newer_has_cluster = newer.has_commits || newer.has_majority;
   if (newer_has_cluster && !older.has_majority) return blame_outsider(older.id, newer.id);
   if (!newer_has_cluster && older.has_majority) return blame_lost_directory(newer.id, can_replace);
-  return concat("server ", older.id, " knew server ", newer.id,
-                " with another data directory; if the cluster was restored or rebuilt, stop server ",
-                older.id, ", and otherwise start server ", newer.id,
-                " with its original data directory or replace it");
+  return concat(
+      "server ", older.id, " knew server ", newer.id, " with another data directory; start server ", newer.id,
+      " with its original data directory. If the cluster was restored or rebuilt on purpose, stop server ",
+      older.id, " instead");
 }
 
 }  // namespace paxoscope::native

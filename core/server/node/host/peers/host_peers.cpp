@@ -4,11 +4,13 @@
 #include <utility>
 
 #include "base/text.h"
+#include "node/host/peers/peer_notices.h"
 
 namespace paxoscope::native {
 
 HostPeers::HostPeers(HostContext& context, Setup setup, LocalReplica& replica, Roster& roster,
-                     const ReplicatedState& state, RestoreGate& restore_gate, SnapshotManager& snapshots)
+                     const ReplicatedState& state, FoundingGate& founding_gate, RestoreGate& restore_gate,
+                     SnapshotManager& snapshots)
     : context_(context),
       replica_(replica),
       roster_(roster),
@@ -18,8 +20,11 @@ HostPeers::HostPeers(HostContext& context, Setup setup, LocalReplica& replica, R
       messages_(context.protocol, roster, snapshots, context.network, context.paths),
       quorums_(setup.quorums),
       dialer_(roster, context.options, uses_tls_, context.network),
-      admission_(roster, quorums_, dialer_, context.network, context.traits.reconfigures,
+      admission_(roster, founding_gate, quorums_, dialer_, context.network, context.traits.reconfigures,
                  context.options.tell, context.paths),
+      founding_(context, roster, founding_gate, restore_gate),
+      rollback_guard_(roster.identity(), replica->durable().facts().decided, context.runtime,
+                      context.network),
       gossip_(std::move(setup.addresses), roster, dialer_, context.network, context.options.tell,
               context.paths) {}
 
@@ -34,6 +39,7 @@ void HostPeers::start_dialing(int64_t now_ms) {
 std::string HostPeers::admit(const Hello& hello, ServerSet removed) {
   std::string refusal = admission_.admit(hello, removed, state_.applied() != 0);
   if (refusal.empty() && context_.traits.has_log && hello.awaits_restore()) restore_gate_.expect_restore();
+  refusal.empty() ? founding_.peer_admitted(hello) : founding_.peer_refused(hello);
   return refusal;
 }
 
@@ -53,6 +59,28 @@ void HostPeers::receive_message(ServerId from, std::string_view bytes) {
   if (const Result<void> received = messages_.receive(from, bytes); !received)
     return context_.options.tell(concat("server ", from, " ", received.error().text));
   context_.scheduler.wake();
+}
+
+void HostPeers::peer_connected(ServerId peer) {
+  rollback_guard_.peer_connected(peer);
+  founding_.peer_connected(peer);
+}
+
+bool HostPeers::receive_notice(ServerId from, const PartAnswer& notice) {
+  DirectoryProgress progress;
+  if (FoundingReport report; read_notice(notice, PeerNotice::founding, report)) {
+    // A founder drops the replica's messages while it waits.
+    if (!report.record.pending) replica_->reconnected(from);
+    founding_.receive(from, std::move(report));
+  } else if (read_notice(notice, PeerNotice::progress, progress)) {
+    rollback_guard_.receive_progress(from, progress);
+  } else if (read_notice(notice, PeerNotice::reminder, progress)) {
+    rollback_guard_.receive_reminder(progress);
+    context_.scheduler.wake();
+  } else {
+    return false;
+  }
+  return true;
 }
 
 // --- In a round
@@ -82,9 +110,14 @@ void HostPeers::replace_silent_connections(int64_t now_ms) {
   }
 }
 
+void HostPeers::report_stored(const Durable<Payload>& stored, int64_t now_ms) {
+  founding_.report(now_ms);
+  rollback_guard_.announce(stored.facts().decided, now_ms);
+}
+
 int64_t HostPeers::deadline_ms() const {
-  return std::min(gossip_.deadline_ms(),
-                  messages_.has_deferred() ? replica_.clock().resumes_ms() : kNoDeadline);
+  return std::min({gossip_.deadline_ms(), founding_.deadline_ms(),
+                   messages_.has_deferred() ? replica_.clock().resumes_ms() : kNoDeadline});
 }
 
 // --- Queries
@@ -93,6 +126,7 @@ void HostPeers::record(ServerMetadata& metadata) const {
   metadata.used_tls = uses_tls_;
   metadata.contacts = gossip_.contacts();
   metadata.quorums = quorums_.recorded();
+  metadata.is_outdated = is_outdated();
 }
 
 void HostPeers::report(NodeMetrics& metrics) const {

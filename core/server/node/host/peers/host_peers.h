@@ -1,5 +1,5 @@
-// The host's peers: it decides which servers it dials and admits, follows them when they move, and exchanges
-// the replica's messages with them.
+// The host's peers: it founds the cluster with them, decides which ones it dials and admits, follows them
+// when they move, and exchanges the replica's messages with them.
 #pragma once
 
 #include <cstdint>
@@ -12,10 +12,12 @@
 #include "node/host/common/local_replica.h"
 #include "node/host/peers/address_book.h"
 #include "node/host/peers/address_gossip.h"
+#include "node/host/peers/founding.h"
 #include "node/host/peers/message_exchange.h"
 #include "node/host/peers/peer_admission.h"
 #include "node/host/peers/peer_dialer.h"
 #include "node/host/peers/register_quorums.h"
+#include "node/host/peers/rollback_guard.h"
 #include "node/host/state/replicated_state.h"
 #include "node/host/state/restore_gate.h"
 #include "node/host/state/roster.h"
@@ -34,7 +36,8 @@ class HostPeers {
   };
 
   HostPeers(HostContext& context, Setup setup, LocalReplica& replica, Roster& roster,
-            const ReplicatedState& state, RestoreGate& restore_gate, SnapshotManager& snapshots);
+            const ReplicatedState& state, FoundingGate& founding_gate, RestoreGate& restore_gate,
+            SnapshotManager& snapshots);
   HostPeers(const HostPeers&) = delete;
   HostPeers& operator=(const HostPeers&) = delete;
 
@@ -55,11 +58,17 @@ class HostPeers {
 
   /// Queues a message for the replica's next step.
   void receive_message(ServerId from, std::string_view bytes);
+  /// Reports a new connection to or from `peer`.
+  void peer_connected(ServerId peer);
+  /// Returns false unless the notice is about the founding or a data directory.
+  bool receive_notice(ServerId from, const PartAnswer& notice);
   /// Returns true if it has changed what record() writes.
   bool receive_gossip(std::string_view message) { return gossip_.receive(message); }
 
   // --- In a round, in this order
 
+  /// Returns true if this server's cluster has just been founded.
+  bool advance_founding(int64_t now_ms) { return founding_.advance(now_ms); }
   /// Drops the queued messages instead of delivering them.
   void discard_messages() { messages_.discard(); }
   /// Delivers the queued messages to the replica, before its step.
@@ -72,10 +81,14 @@ class HostPeers {
   void maintain(int64_t now_ms);
   /// Returns whether the quorum sizes that record() writes have changed since the last call.
   bool take_quorums_changed() { return quorums_.take_changed(); }
+  /// Tells the peers what this server has stored. Requires that `stored` and all metadata are durable.
+  void report_stored(const Durable<Payload>& stored, int64_t now_ms);
   [[nodiscard]] int64_t deadline_ms() const;
 
   // --- Queries
 
+  /// Returns whether this server was started from an older copy of its data directory.
+  [[nodiscard]] bool is_outdated() const { return rollback_guard_.is_outdated(); }
   [[nodiscard]] const PeerDialer& dialer() const { return dialer_; }
   [[nodiscard]] NodeStatus::Member status_of(const ServerAddress& member) const {
     return admission_.status_of(member);
@@ -99,6 +112,8 @@ class HostPeers {
   RegisterQuorums quorums_;
   PeerDialer dialer_;
   PeerAdmission admission_;
+  Founding founding_;
+  RollbackGuard rollback_guard_;
   AddressGossip gossip_;
   int64_t next_silence_check_ms_ = kImmediately;
 };

@@ -35,7 +35,7 @@ PeerAdmission::Verdict PeerAdmission::judge(const Hello& hello, ServerSet remove
     paths_.count(HostPath::refused_other_directory);
     return {std::move(conflict)};
   }
-  // This precedes record_directory(), so a new server with the wrong sizes can start again from nothing.
+  // This precedes record_directory(), so a late founder with the wrong sizes can start again from nothing.
   if (std::string mismatch = quorums_.admit(hello); !mismatch.empty()) return {std::move(mismatch)};
   // RemovalNotifier refuses it later. Its data directory is not recorded, because it may return with another.
   if (known != nullptr && contains(removed, hello.id)) return {};
@@ -48,7 +48,8 @@ PeerAdmission::Verdict PeerAdmission::judge(const Hello& hello, ServerSet remove
     paths_.count(HostPath::stranger_admitted);
     return {};
   }
-  roster_.record_directory(hello.id, hello.folder);
+  // A waiting founder records all directories at once (founding.h).
+  if (!gate_.is_closed()) roster_.record_directory(hello.id, hello.folder);
   return {};
 }
 
@@ -70,10 +71,9 @@ std::string PeerAdmission::cluster_mismatch(const Hello& hello) const {
 /// Returns the reason for a refusal if either server has recorded another data directory for the other one.
 std::string PeerAdmission::directory_conflict(const Hello& hello, bool has_commits) const {
   const Identity::Server* known = roster_.find(hello.id);
-  const uint32_t reported = hello.incarnation, expected = reported & Hello::kFingerprintMask;
-  const bool self_unrecognized = expected != 0 && expected != Hello::fingerprint(roster_.identity().folder);
+  const bool self_unrecognized = hello.expects_other_than(roster_.identity().folder);
   const ConflictParty other{hello.id, known != nullptr && known->folder != 0 && known->folder != hello.folder,
-                            (reported & Hello::kHasCommits) != 0, (reported & Hello::kHasMajority) != 0};
+                            hello.has_commits(), hello.has_majority()};
   if (!self_unrecognized && !other.unrecognized) return {};
   return explain_directory_conflict(own_party(self_unrecognized, has_commits), other, reconfigures_);
 }
@@ -82,7 +82,7 @@ ConflictParty PeerAdmission::own_party(bool unrecognized, bool has_commits) cons
   QuorumProbe reachable(roster_.voters(), roster_.self());
   for (const ServerId id : servers_in(roster_.voters()))
     if (network_.accepted(id) && network_.hears(id)) reachable.record_answer(id);
-  return {roster_.self(), unrecognized, has_commits, reachable.has_majority()};
+  return {roster_.self(), unrecognized, has_commits, !gate_.is_closed() && reachable.has_majority()};
 }
 
 void PeerAdmission::record_rejection(ServerId id, const std::string& reason) {

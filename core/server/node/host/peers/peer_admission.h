@@ -12,6 +12,7 @@
 #include "node/host/peers/directory_conflict.h"
 #include "node/host/peers/peer_dialer.h"
 #include "node/host/peers/register_quorums.h"
+#include "node/host/state/founding_gate.h"
 #include "node/host/state/roster.h"
 
 namespace paxoscope::native {
@@ -22,9 +23,10 @@ class PeerAdmission {
   /// The refusal that makes a removed server exit. Its text is part of the peer protocol.
   static constexpr const char* kRemoved = "it was removed";
 
-  PeerAdmission(Roster& roster, RegisterQuorums& quorums, PeerDialer& dialer, const PeerNetwork& network,
-                bool reconfigures, const LogSink& log, PathCounters& paths)
+  PeerAdmission(Roster& roster, const FoundingGate& gate, RegisterQuorums& quorums, PeerDialer& dialer,
+                const PeerNetwork& network, bool reconfigures, const LogSink& log, PathCounters& paths)
       : roster_(roster),
+        gate_(gate),
         quorums_(quorums),
         dialer_(dialer),
         network_(network),
@@ -55,6 +57,7 @@ class PeerAdmission {
   ConflictParty own_party(bool unrecognized, bool has_commits) const;
 
   Roster& roster_;
+  const FoundingGate& gate_;
   RegisterQuorums& quorums_;
   PeerDialer& dialer_;
   const PeerNetwork& network_;

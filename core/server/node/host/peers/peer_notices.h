@@ -14,6 +14,9 @@ namespace paxoscope::native {
 /// The values are part of the peer protocol.
 enum class PeerNotice : uint8_t {
   take_over = 4,  ///< Carries the number of the sender's epoch: the recipient is to campaign at once.
+  founding = 6,   ///< Carries a FoundingReport.
+  progress = 8,   ///< Carries the sender's DirectoryProgress.
+  reminder = 10,  ///< Carries the recipient's DirectoryProgress, as the sender remembers it.
 };
 
 template <class Value>

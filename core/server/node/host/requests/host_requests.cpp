@@ -10,12 +10,13 @@ namespace paxoscope::native {
 
 HostRequests::HostRequests(HostContext& context, const NodeCore::Machine& machine, const HostLimits& limits,
                            LocalReplica& replica, const Roster& roster, ReplicatedState& state,
-                           RestoreGate& restore_gate, HostStorage& storage)
+                           const FoundingGate& founding_gate, RestoreGate& restore_gate, HostStorage& storage)
     : context_(context),
       machine_(machine),
       replica_(replica),
       roster_(roster),
       state_(state),
+      founding_gate_(founding_gate),
       restore_gate_(restore_gate),
       snapshots_(storage.snapshots()),
       wal_(storage.wal()),
@@ -48,8 +49,7 @@ void HostRequests::propose(uint64_t stream, std::string_view entry, Done done) {
 /// A write that timed out must not take effect after a later read. While one still could, reads are numbered
 /// entries too.
 void HostRequests::read(Done done) {
-  if (std::optional<Ending> refusal = restore_gate_.refusal())
-    return context_.reply_later(std::move(done), *refusal);
+  if (restore_gate_.refusal()) return context_.reply_later(std::move(done), *local_read_refusal());
   // This server may learn of a restore while the read is under way.
   if (context_.traits.has_log && restore_gate_.is_empty())
     done = [this, done = std::move(done)](Ending ending) {
@@ -87,7 +87,7 @@ void HostRequests::take_backup(Done done) {
 
 void HostRequests::save_snapshot(Done done) {
   if (!context_.running) return context_.refuse_after_stop(std::move(done));
-  if (std::optional<Ending> refusal = restore_gate_.refusal())
+  if (std::optional<Ending> refusal = local_read_refusal())
     return context_.reply_later(std::move(done), *refusal);
   snapshots_.save(std::move(done));
   context_.scheduler.wake();
@@ -102,8 +102,22 @@ void HostRequests::restore_backup(std::shared_ptr<Parts> parts, Done done) {
   if (!context_.running) return context_.refuse_after_stop(std::move(done));
   if (identity.positions_from != 0)
     return context_.reply_later(std::move(done), {Ending::Kind::refused, BackupAssembler::kHoldsData});
-  if (backups_.start(std::move(parts), std::move(done))) restore_gate_.expect_restore();
+  const uint64_t backup = parts->backup_id().number;
+  if (backups_.start(std::move(parts), std::move(done))) restore_gate_.offer(backup);
   context_.scheduler.wake();
+}
+
+std::optional<Ending> HostRequests::local_read_refusal() const {
+  return founding_gate_.is_closed() ? founding_gate_.refusal() : restore_gate_.refusal();
+}
+
+/// A request waits for the founders as it would for a leader. If it times out, its client learns why.
+HostRequests::Done HostRequests::explain_founding(Done done) const {
+  if (!founding_gate_.is_closed()) return done;
+  return [this, done = std::move(done)](Ending ending) {
+    done(ending.kind == Ending::Kind::no_leader ? founding_gate_.refusal().value_or(ending)
+                                                : std::move(ending));
+  };
 }
 
 std::optional<Ending> HostRequests::check_entry(std::string_view entry) const {
@@ -123,7 +137,8 @@ std::optional<Ending> HostRequests::check_sessions() const {
 
 void HostRequests::add_ordered(std::string entry, Done done) {
   if (!context_.running) return context_.refuse_after_stop(std::move(done));
-  writes_.add(std::move(entry), std::move(done), context_.runtime.now_ms() + context_.options.patience_ms);
+  writes_.add(std::move(entry), explain_founding(std::move(done)),
+              context_.runtime.now_ms() + context_.options.patience_ms);
   context_.scheduler.wake();
 }
 
@@ -131,8 +146,8 @@ void HostRequests::add_ordered(std::string entry, Done done) {
 
 void HostRequests::add_unordered(std::string entry, Done done, uint64_t stream) {
   if (!context_.running) return context_.refuse_after_stop(std::move(done));
-  unordered_.add(std::move(entry), std::move(done), context_.runtime.now_ms() + context_.options.patience_ms,
-                 stream);
+  unordered_.add(std::move(entry), explain_founding(std::move(done)),
+                 context_.runtime.now_ms() + context_.options.patience_ms, stream);
   context_.scheduler.wake();
 }
 
@@ -158,7 +173,7 @@ void HostRequests::reject_for_full_disk() {
 }
 
 void HostRequests::reject_until_restored() {
-  if (const std::optional<Ending> refusal = restore_gate_.refusal()) writes_.reject_unsent(*refusal);
+  if (restore_gate_.refusal()) writes_.reject_unsent(*local_read_refusal());
 }
 
 void HostRequests::submit(int64_t now_ms) {
@@ -234,6 +249,7 @@ bool HostRequests::is_batch_in_progress(const Facts& facts) const {
 /// Some protocols find out what became of a proposal that was lost on its way to the leader. The others need
 /// an open connection before they are given one.
 bool HostRequests::can_reach(const Epoch& leader) const {
+  if (founding_gate_.is_closed()) return false;
   if (!context_.traits.has_log || leader.owner == roster_.self()) return true;
   return leader.owner != 0 && (context_.traits.tells_outcome || context_.network.connected(leader.owner));
 }

@@ -17,6 +17,7 @@
 #include "node/host/requests/request_streams.h"
 #include "node/host/requests/unordered_requests.h"
 #include "node/host/requests/write_sequencer.h"
+#include "node/host/state/founding_gate.h"
 #include "node/host/state/replicated_state.h"
 #include "node/host/state/restore_gate.h"
 #include "node/host/state/roster.h"
@@ -29,8 +30,8 @@ class HostRequests {
   using Done = NodeCore::Done;
 
   HostRequests(HostContext& context, const NodeCore::Machine& machine, const HostLimits& limits,
-               LocalReplica& replica, const Roster& roster, ReplicatedState& state, RestoreGate& restore_gate,
-               HostStorage& storage);
+               LocalReplica& replica, const Roster& roster, ReplicatedState& state,
+               const FoundingGate& founding_gate, RestoreGate& restore_gate, HostStorage& storage);
   HostRequests(const HostRequests&) = delete;
   HostRequests& operator=(const HostRequests&) = delete;
 
@@ -73,11 +74,14 @@ class HostRequests {
   void maintain(int64_t now_ms);
   [[nodiscard]] int64_t deadline_ms() const;
 
+  /// Returns the outcome for a client that would read this server's state now, if it must not.
+  [[nodiscard]] std::optional<Ending> local_read_refusal() const;
   /// Returns how many proposals and reads have no outcome yet.
   [[nodiscard]] size_t open() const { return writes_.open() + unordered_.open(); }
 
  private:
   void add_ordered(std::string entry, Done done);
+  [[nodiscard]] Done explain_founding(Done done) const;
   void probe_backlog();
   [[nodiscard]] std::optional<Ending> check_entry(std::string_view entry) const;
   [[nodiscard]] std::optional<Ending> check_sessions() const;
@@ -89,6 +93,7 @@ class HostRequests {
   LocalReplica& replica_;
   const Roster& roster_;
   const ReplicatedState& state_;
+  const FoundingGate& founding_gate_;
   RestoreGate& restore_gate_;
   SnapshotManager& snapshots_;
   const WalScheduler& wal_;

@@ -29,6 +29,11 @@ class RestoreGate {
 
   /// Reports that this server or a peer is to restore a backup.
   void expect_restore() { update({is_empty(), record_.source}); }
+  /// Reports that this server is to restore the backup with this BackupId::number.
+  void offer(uint64_t backup) {
+    offered_backup_ = backup;
+    expect_restore();
+  }
   /// Follows the applied log. Call it before any request is answered from the new entries.
   void observe_log() {
     const BackupId& source = assembler_.restored_from();
@@ -46,6 +51,8 @@ class RestoreGate {
                   "the cluster is waiting for a backup to be restored; if no server is restoring one, "
                   "restart a server with the backup"};
   }
+  /// Returns what offer() was given since this server's start, or 0.
+  [[nodiscard]] uint64_t offered_backup() const { return offered_backup_; }
   [[nodiscard]] const RestoreRecord& record() const { return record_; }
   /// Returns whether record() has changed since the last call, and so must be stored.
   bool take_changed() { return std::exchange(changed_, false); }
@@ -58,6 +65,7 @@ class RestoreGate {
 
   RestoreRecord record_;
   const BackupAssembler& assembler_;
+  uint64_t offered_backup_ = 0;
   bool changed_ = false;
 };
 

@@ -27,8 +27,8 @@ void fields(A& a, HostPart& m) {
   a(m.position, m.positions_from, m.wanted, m.servers);
 }
 
-/// Encodes the first part of a snapshot in format 4. Format 1 is a HostPart. Format 2 appends its version and `writes`,
-/// format 3 the learners and sessions, and format 4 the backup that the cluster was restored from.
+/// Encodes the first part of a snapshot in format 4. Format 1 is a HostPart. Format 2 appends its version and
+/// `writes`, format 3 the learners and sessions, and format 4 the backup that the cluster was restored from.
 std::string write_snapshot_header(const HostPart& host, const AppliedWrites& writes);
 /// Decodes any format. Returns false if the bytes are something else.
 bool read_snapshot_header(std::string_view bytes, HostPart& host, AppliedWrites& writes);

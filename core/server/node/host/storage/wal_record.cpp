@@ -12,17 +12,13 @@ namespace {
 /// Two fields once listed the peers that ran older releases. They keep their places, and are ignored.
 constexpr ServerSet kUnusedServerSet = 0;
 
-void append_quorums(ByteWriter& out, const QuorumSizes& quorums) {
-  if (quorums.read != 0) out(quorums.read, quorums.write);
-}
-
 }  // namespace
 
 std::string encode_checkpoint(const ServerMetadata& metadata, std::string_view durable) {
   ByteWriter out;
   out(metadata.identity, durable, metadata.used_tls, kUnusedServerSet, metadata.contacts, kUnusedServerSet,
-      metadata.restore, metadata.omitted_to);
-  append_quorums(out, metadata.quorums);
+      metadata.restore, metadata.omitted_to, metadata.quorums.read, metadata.quorums.write, metadata.founding,
+      metadata.is_outdated);
   return out.take();
 }
 
@@ -31,8 +27,9 @@ std::string encode_changes(const ServerMetadata* metadata, std::string_view chan
   out.value(metadata != nullptr);
   if (metadata != nullptr) out(metadata->identity);
   out(changes);
-  if (metadata != nullptr) out(metadata->contacts, kUnusedServerSet, metadata->restore);
-  if (metadata != nullptr) append_quorums(out, metadata->quorums);
+  if (metadata != nullptr)
+    out(metadata->contacts, kUnusedServerSet, metadata->restore, metadata->quorums.read,
+        metadata->quorums.write, metadata->founding, metadata->is_outdated);
   return out.take();
 }
 
@@ -54,6 +51,8 @@ Result<void> RecoveredState::replay(std::string_view record, bool is_checkpoint,
   if (has_metadata && !in.done()) in(metadata.restore);
   if (is_checkpoint && !in.done()) in(metadata.omitted_to);
   if (has_metadata && !in.done()) in(metadata.quorums.read, metadata.quorums.write);
+  // Format 5 ends here.
+  if (has_metadata && !in.done()) in(metadata.founding, metadata.is_outdated);
   if (!in.done()) return fail("a record cannot be decoded");
   if (!is_checkpoint) return durable ? durable->apply(replica_bytes) : fail("its first record is missing");
 

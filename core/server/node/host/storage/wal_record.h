@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "node/host/common/identity.h"
+#include "node/host/state/founding_gate.h"
 #include "node/host/state/restore_gate.h"
 #include "node/node.h"
 #include "raft/gossip.h"
@@ -25,6 +26,8 @@ struct ServerMetadata {
   QuorumSizes quorums = {};  ///< A register's sizes. Zeros if none are recorded, as under other protocols.
   /// The checkpoint is an outline, whose entries up to this index are no-ops. Stored only in checkpoints.
   LogIndex omitted_to = 0;
+  FoundingRecord founding = {};
+  bool is_outdated = false;  ///< A peer has shown that this directory is an older copy.
 };
 
 /// `durable` comes from Durable::bytes().
