@@ -214,6 +214,28 @@ TEST_SUITE("library identity") {
     CHECK(cluster.delivered(1) == "ab");
   }
 
+  TEST_CASE(
+      "a server that has founded a second cluster under an old ID stops when the first one reaches it") {
+    OperatedCluster cluster = founded_cluster();
+    cluster.isolated = server_bit(1);
+    cluster.swap_disk(3);
+    SUBCASE("alone") {
+      cluster.isolated = server_bit(3);
+      REQUIRE(cluster.start(Config::with(1, 3, {}).value()) == "");
+    }
+    SUBCASE("without the founder that has the data") {
+      cluster.swap_disk(2);
+      cluster.start_founders({2, 3});
+      REQUIRE(cluster.at(3).found_without({1}));
+    }
+    cluster.run();
+    REQUIRE(cluster.at(3).leader().ballot);
+    cluster.isolated = 0;
+    cluster.run();
+    CHECK(says(cluster.failure(3), "start server 3 with its original storage"));
+    CHECK(cluster.failure(1) == "");
+  }
+
   TEST_CASE("a removed server's ID cannot return with a new storage") {
     OperatedCluster cluster = founded_cluster();
     REQUIRE(cluster.at(1).propose_reconfiguration({1, 2}));
@@ -298,6 +320,28 @@ TEST_SUITE("library identity") {
     cluster.start_founders();
     cluster.decide(1, "b");
     CHECK(cluster.delivered(3) == "ab");
+  }
+
+  TEST_CASE("a new member learns which peers send no greetings, and refuses them with a new storage") {
+    OperatedCluster cluster = founded_cluster();
+    remove_identities(cluster);
+    cluster.drops = [](const auto& message) {
+      return (message.from == 3 || message.to == 3) && omnipaxos::detail::greeting_in(message);
+    };
+    cluster.start_founders();
+    REQUIRE(cluster.start(Config::with(1, 4, {}).value(), false) == "");
+    cluster.run();
+    REQUIRE(cluster.at(1).propose_reconfiguration({1, 3, 4}));
+    cluster.run();
+    for (const ServerId pid : {1U, 2U}) cluster.stop(pid);
+    cluster.decide(4, "b");
+    CHECK(cluster.delivered(3) == "a|b");
+
+    cluster.drops = {};
+    cluster.swap_disk(3);
+    REQUIRE(cluster.start(OperatedCluster::founder(3), false) == "");
+    cluster.run();
+    CHECK(says(cluster.failure(3), "server 4 knows server 3 with a different storage"));
   }
 
   TEST_CASE("a driver that has lost its storage reports that, and stops") {

@@ -70,6 +70,7 @@ bool Handshakes::handle(const Greeting& greeting, const Progress& progress) {
     return false;
   }
   refused_ &= ~sender;
+  distrusted_ &= ~sender;
   rejected_by_ &= ~sender;
   peers_decided_[peer.server] = std::max(peers_decided_[peer.server], greeting.sender_decided);
 
@@ -106,7 +107,14 @@ bool Handshakes::record(const Greeting& greeting) {
     identity_.founding = peer.founding;
     has_changed = true;
   }
-  for (const auto& [server, storage] : peer.storages) add(server, storage);
+  // Only a server that knows of a member from before the migration can tell whether it has a new storage.
+  for (const auto& [server, storage] : peer.storages)
+    if (!contains(identity_.unidentified, server)) add(server, storage);
+  for (const ServerId server : servers_in(peer.unidentified & ~identity_.unidentified))
+    if (identity_.storage_of(server) == 0) {
+      identity_.unidentified |= server_bit(server);
+      has_changed = true;
+    }
   return has_changed;
 }
 
@@ -147,8 +155,8 @@ Result<bool> Handshakes::found_without(ServerSet absent) {
   return found_if_confirmed();
 }
 
-/// Whoever has never been a member gives way. An established replica stops only if it cannot find a majority
-/// after its start, so a newcomer cannot stop a server that has the cluster's data.
+/// Whoever has never been a member gives way. An established replica stops only for established peers, so a
+/// newcomer cannot stop a server that has the cluster's data.
 void Handshakes::refuse(const Greeting& greeting, const Progress& progress) {
   const StorageIdentity& peer = greeting.sender;
   const ServerSet sender = server_bit(peer.server);
@@ -164,7 +172,9 @@ void Handshakes::refuse(const Greeting& greeting, const Progress& progress) {
         is_peer_replaced ? explain_own_conflict(peer, identity_) : explain_own_conflict(identity_, peer)));
   }
   refused_ |= sender;
-  if (greeting.is_established && (is_replaced || has_other_settings)) rejected_by_ |= sender;
+  if (peer.is_migrated) distrusted_ |= sender;
+  if (greeting.is_established && (is_replaced || (has_other_settings && !is_peer_replaced)))
+    rejected_by_ |= sender;
 
   const bool is_in_conflict_with_founders =
       identity_.awaits_founders && has_other_settings &&
@@ -173,7 +183,10 @@ void Handshakes::refuse(const Greeting& greeting, const Progress& progress) {
       !is_established(progress) && !is_peer_replaced && (is_replaced || is_in_conflict_with_founders);
   const bool is_outvoted = !has_met_majority_ && contains(progress.members & rejected_by_, peer.server) &&
                            !has_majority_of(progress.members, ~rejected_by_);
-  if (gives_way || is_outvoted) stop(explain_own_conflict(identity_, peer));
+  // A sole founder, or one that did without this peer, has founded a second cluster under an old ID.
+  const bool is_second_cluster = greeting.is_established && is_replaced && !is_peer_replaced &&
+                                 (!has_met_majority_ || contains(identity_.founding.members, peer.server));
+  if (gives_way || is_outvoted || is_second_cluster) stop(explain_own_conflict(identity_, peer));
 }
 
 void Handshakes::stop(std::string reason) {
@@ -206,10 +219,10 @@ bool Handshakes::tick(uint32_t ticks, const Progress& progress) {
     replies_ |= accepted_ & progress.members;
   }
   if (++periods_ == kPeriodsBeforeWarning && identity_.awaits_founders && !failure_)
-    warn(
-        concat("server ", identity_.server, " is waiting for the other founders of its new cluster (",
-               list_servers(missing_founders()),
-               "); start them, or call found_without. If the cluster is not new, this is the wrong storage"));
+    warn(concat("server ", identity_.server, " is waiting for the other founders of its new cluster (",
+                list_servers(missing_founders()),
+                "); start them and let each reach all the others, or call found_without. If the cluster is "
+                "not new, this is the wrong storage"));
   return true;
 }
 

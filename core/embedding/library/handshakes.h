@@ -78,7 +78,7 @@ class Handshakes {
   static constexpr uint64_t kPeriodsBeforeWarning = 10;
 
   /// The members of a migrated storage may run a release that sends no greetings.
-  [[nodiscard]] ServerSet trusted() const { return failure_ ? 0 : identity_.unidentified & ~refused_; }
+  [[nodiscard]] ServerSet trusted() const { return failure_ ? 0 : identity_.unidentified & ~distrusted_; }
   [[nodiscard]] ServerSet self() const { return server_bit(identity_.server); }
   [[nodiscard]] ServerSet required_founders() const { return identity_.founding.members & ~absent_; }
   [[nodiscard]] bool is_established(const Progress& progress) const;
@@ -98,9 +98,10 @@ class Handshakes {
   /// While this founder waits: the storages that each agreeing founder has recorded.
   std::map<ServerId, std::map<ServerId, uint64_t>> recorded_by_;
   ServerSet accepted_ = 0;
-  ServerSet greeted_ = 0;      ///< The accepted peers that have been sent a greeting since.
+  ServerSet greeted_ = 0;      ///< The peers that were accepted at the last take_greetings().
   ServerSet refused_ = 0;      ///< The peers whose last greeting contradicted this replica.
   ServerSet rejected_by_ = 0;  ///< Those of them that are established, and do not accept this replica.
+  ServerSet distrusted_ = 0;   ///< Those of them that are migrated, and so may send without a handshake.
   bool has_met_majority_ = false;
   ServerSet requests_ = 0;   ///< The peers that are due a greeting that asks for a reply.
   ServerSet requested_ = 0;  ///< The peers that have been asked for one in this period.

@@ -308,7 +308,7 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     trace_state();
     for (size_t i = first; tracer_ && i < out.size(); ++i) tracer_->report_message(out[i]);
     // Probes belong to no configuration, so a trace omits them.
-    for (const ServerId server : servers_in(reachability_.take_due_probes()))
+    for (const ServerId server : servers_in(handshakes_.is_running() ? reachability_.take_due_probes() : 0))
       out.emplace_back(this->config().pid, server, detail::kProbeConfiguration, HeartbeatRequest{});
     for (const ServerId server : servers_in(std::exchange(probed_by_, 0)))
       out.emplace_back(this->config().pid, server, detail::kProbeConfiguration, HeartbeatReply{});

@@ -77,7 +77,7 @@ StorageIdentity new_identity(const Config& config, bool member, const PaxosValue
   identity.storages[config.pid] = draw_storage_id();
   if (stored.incarnation != 0) {
     identity.is_migrated = true;
-    identity.unidentified = stored.members;
+    identity.unidentified = stored.members | (stored.stop ? stored.stop->members : 0);
     for (const SealedConfiguration& sealed : stored.sealed) {
       identity.unidentified |= sealed.members;
       if (sealed.id == 1) identity.founding = {sealed.members, 0, 0, sealed.named};

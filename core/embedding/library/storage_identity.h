@@ -34,7 +34,7 @@ struct StorageIdentity {
   std::map<ServerId, uint64_t> storages;
   bool awaits_founders = false;  ///< This founder has yet to learn that all founders agree.
   bool is_migrated = false;      ///< The storage had been used before it got an identity.
-  ServerSet unidentified = 0;    ///< The members from that time that are not in `storages` yet.
+  ServerSet unidentified = 0;    ///< The members from before any migration that are not in `storages` yet.
 
   /// Returns the ID of that server's storage, or 0 if it is not known.
   [[nodiscard]] uint64_t storage_of(ServerId id) const;
