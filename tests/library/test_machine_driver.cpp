@@ -157,6 +157,24 @@ TEST_SUITE("library") {
     }
   }
 
+  TEST_CASE("a session waits until every member has been upgraded") {
+    SumCluster cluster(400);
+    for (const ServerId id : {2U, 3U}) cluster.start(id);
+    REQUIRE(cluster.start(1).append(1).wait().reply == "1");
+    for (const ServerId id : {2U, 3U}) REQUIRE(cluster.read(id) == "1");
+    for (const ServerId id : {1U, 2U, 3U}) {
+      cluster.stop(id);
+      cluster.disks[id].state.edit().identity.clear();
+    }
+    Counting& driver = cluster.start(1);
+    cluster.start(2);
+    REQUIRE(driver.append(1).wait().reply == "2");
+    CHECK(driver.open_session().wait().state == FutureState::cancelled);
+    CHECK(driver.append({1, 1}, 1).wait().refusal.ends_with("3"));
+    cluster.start(3);
+    CHECK(test::eventually([&] { return driver.open_session().wait().state == FutureState::resolved; }));
+  }
+
   TEST_CASE("snapshots keep the log short, and reach a restarted, a lagging and a new server") {
     SumCluster cluster(400);
     Counting& driver = cluster.start(1);

@@ -32,9 +32,9 @@ struct AppendResult {
     stale_sequence,   ///< The session has already applied a later command.
   };
 
-  /// `resolved`: the entry is decided. `cancelled`: it never will be, so a retry is safe. `refused`: it was
-  /// not appended, and a retry would be refused too. `unknown`: the driver stopped or the wait was given up
-  /// first, and the entry may still be decided. `pending`: the future has not completed.
+  /// `resolved`: the entry is decided. `cancelled`: it never will be, so a retry is safe. `refused`: this
+  /// request had no effect, and a retry would be refused too. `unknown`: the driver stopped or the wait was
+  /// given up first, and the entry may still be decided. `pending`: the future has not completed.
   FutureState state = FutureState::pending;
   LogIndex index = 0;                        ///< The entry's index, if it is resolved.
   CancelReason reason = CancelReason::none;  ///< Why the protocol cancelled the entry.

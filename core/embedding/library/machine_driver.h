@@ -68,8 +68,9 @@ class MachineDriver {
   /// Starts a session, whose ID is the `reply`, in decimal. Beyond 10,000 sessions or 16 MiB of remembered
   /// replies, the least recently used session expires.
   AppendFuture open_session() {
-    return log_->enqueue(
-        [this](const AppendFuture& future) { propose(future, runner_.entry_for_new_session()); });
+    return log_->enqueue([this](const AppendFuture& future) {
+      if (!cancel_until_upgraded(future)) propose(future, runner_.entry_for_new_session());
+    });
   }
 
   /// A linearizable read. `query()` runs on the driver's thread once the state has every command that any
@@ -129,10 +130,24 @@ class MachineDriver {
 
   AppendFuture submit(std::optional<CommandId> id, T command) {
     return log_->enqueue([this, id, command = std::move(command)](const AppendFuture& future) {
+      if (id && cancel_until_upgraded(future)) return;
       const Result<MachineEntry> entry = runner_.entry_for(command, id);
       if (!entry) return log_->track(future, fail(entry.error().text), false);
       propose(future, *entry);
     });
+  }
+
+  /// Cancels a session's request, and returns true, while a member might be unable to decode its entry.
+  bool cancel_until_upgraded(const AppendFuture& future) {
+    const ServerSet older = log_->async_.server().unidentified_members();
+    if (older != 0)
+      log_->track(
+          future,
+          fail(concat(
+              "sessions need 0.8.0 or later on every member; upgrade and start, or remove, these servers: ",
+              detail::list_servers(older))),
+          true);
+    return older != 0;
   }
 
   void propose(const AppendFuture& future, const MachineEntry& entry) {

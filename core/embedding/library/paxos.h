@@ -139,6 +139,11 @@ class Paxos : public Service<T, detail::StateArgument<Log, State>> {
     return missing;
   }
 
+  /// Returns the members that are not known to run this release, because none of their greetings has arrived.
+  [[nodiscard]] ServerSet unidentified_members() const {
+    return handshakes_.identity().unidentified & this->values().members;
+  }
+
   /// Founds a new cluster without waiting for the founders in `absent`, which may arrive later. Call it only
   /// if the cluster has never run, because only those founders might know otherwise. Fails if the others are
   /// not a quorum, and does nothing in a cluster that is founded.
