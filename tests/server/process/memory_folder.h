@@ -66,6 +66,11 @@ class MemoryFolder final : public native::Folder {
     disk_->names.erase(name);
     return {};
   }
+  Outcome<void> rename(const std::string& name, const std::string& new_name) override {
+    if (dead() || !disk_->names.contains(name)) return failed();
+    disk_->names[new_name] = disk_->names.extract(name).mapped();
+    return {};
+  }
   Outcome<File> create(const std::string& name) override {
     if (dead() || disk_->names.count(name) != 0) return failed();
     disk_->open.push_back(disk_->names[name] = std::make_shared<MemoryDisk::File>());

@@ -103,7 +103,8 @@ TEST_SUITE("serve recovery") {
     Cluster servers(1);
     CHECK(ask(servers.port(1), {"SET", "x", std::string(100'000, 'x')}) == "+OK");
     const fs::path first = ask(servers.port(1), {"SNAPSHOT"});
-    fs::resize_file(first, 5'000);
+    for (const auto& file : fs::directory_iterator(first.parent_path()))
+      if (file.path() == first || file.path().extension() == ".state") fs::resize_file(file, 5'000);
     // Crashes leave torn files for the same index, with any suffix.
     for (const char* seed : {"0000000000000000", "ffffffffffffffff"})
       fs::copy(first, first.parent_path() / (first.filename().string().substr(0, 17) + seed + ".state"));
@@ -111,6 +112,12 @@ TEST_SUITE("serve recovery") {
     CHECK(native::open_saved_state(second));
     fs::remove(second);
     CHECK(native::open_saved_state(ask(servers.port(1), {"SNAPSHOT"})));
+  }
+
+  TEST_CASE("a backup shares no file with the server") {
+    Cluster servers(1);
+    CHECK(ask(servers.port(1), {"SET", "x", "1"}) == "+OK");
+    CHECK(fs::hard_link_count(ask(servers.port(1), {"SNAPSHOT"})) == 1);
   }
 
   TEST_CASE("a backup stays until its owner removes it") {

@@ -1,8 +1,11 @@
 // The WAL and snapshot files survive sequences of faults: disk errors, killed processes and power losses.
 #include <doctest/doctest.h>
 
+#include <deque>
+#include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "node/files/file_storage.h"
 #include "node_simulation/machine/disk.h"
@@ -130,14 +133,17 @@ TEST_CASE("storage faults: a snapshot that a killed process has not synced is du
   }
 }
 
-TEST_CASE("storage faults: a backup outlives its snapshot and a power loss, whether it is a link or a copy") {
+std::string name_in(const std::string& path) {
+  return path.substr(path.find('/') + 1);
+}
+
+TEST_CASE("storage faults: a backup outlives its snapshot and a power loss") {
   int failures = 0, copies = 0;
   for (uint64_t seed = 0; seed < kSeeds; ++seed) {
     CAPTURE(seed);
     Rig rig(seed);
     rig.start();
     for (const char* part : {"a", ""}) rig.storage->write_state(7, part, rig.done());
-    const auto name_in = [](const std::string& path) { return path.substr(path.find('/') + 1); };
     const std::optional<std::string> bytes = rig.disk.peek(name_in(rig.storage->path_of_state(7)));
     std::string name;
     rig.disk.set_failing(true);
@@ -145,8 +151,7 @@ TEST_CASE("storage faults: a backup outlives its snapshot and a power loss, whet
     rig.disk.set_failing(false);
     failures += name.empty() ? 1 : 0;
     if (name.empty()) continue;
-    // The only write that can fail without failing the backup is the link.
-    copies += rig.simulation.count_of(FaultEffect::write_error) != 0 ? 1 : 0;
+    ++copies;
     rig.disk.lose_power(rig.random);
     rig.start();
     for (const char* part : {"b", ""}) rig.storage->write_state(7, part, rig.done());
@@ -156,6 +161,54 @@ TEST_CASE("storage faults: a backup outlives its snapshot and a power loss, whet
   }
   CHECK(failures > 0);
   CHECK(copies > 0);
+}
+
+TEST_CASE("storage faults: an interrupted backup is complete or absent after a restart") {
+  for (uint64_t seed = 0; seed < kSeeds; ++seed) {
+    CAPTURE(seed);
+    Rig rig(seed);
+    rig.start();
+    for (const char* part : {"a", ""}) rig.storage->write_state(7, part, rig.done());
+    const std::optional<std::string> bytes = rig.disk.peek(name_in(rig.storage->path_of_state(7)));
+    rig.disk.halt_after(static_cast<uint32_t>(rig.random.below(6)));
+    rig.storage->keep_backup(7, [](const auto& /*path*/) {});
+    rig.disk.lose_power(rig.random);
+    rig.start();
+    const auto names = rig.disk.open()->names();
+    for (const std::string& name : *names)
+      if (name.ends_with(".backup")) REQUIRE(rig.disk.peek(name) == bytes);
+    REQUIRE(rig.disk.count_files(".partial") == 0);
+  }
+}
+
+TEST_CASE("storage faults: large backups let WAL writes pass, and keep a dropped snapshot until they end") {
+  Rig rig(0);
+  std::deque<std::function<void()>> jobs;
+  const auto run_jobs = [&] {
+    for (; !jobs.empty(); jobs.pop_front()) jobs.front()();
+  };
+  FileStorage storage(rig.disk.open(), [&](std::function<void()> job) { jobs.push_back(std::move(job)); });
+  REQUIRE(storage.load([](std::string_view /*bytes*/, bool /*everything*/) { return Result<void>(); }));
+  storage.begin("a", rig.done());
+  for (char letter = 'a'; letter < 'k'; ++letter)
+    storage.write_state(7, std::string(250'000, letter), rig.done());
+  storage.write_state(7, "", rig.done());
+  run_jobs();
+  const std::optional<std::string> bytes = rig.disk.peek(name_in(storage.path_of_state(7)));
+  REQUIRE(bytes.has_value());
+
+  std::vector<std::string> events;
+  for (const char* event : {"first backup", "second backup"})
+    storage.keep_backup(7, [&, event](const auto& path) {
+      CHECK((rig.disk.peek(name_in(path.value_or(""))) == bytes));
+      events.emplace_back(event);
+    });
+  storage.drop_states_before(8);
+  storage.write("b", [&](const auto& /*outcome*/) { events.emplace_back("write"); });
+  run_jobs();
+  CHECK(events == std::vector<std::string>{"write", "first backup", "second backup"});
+  CHECK(rig.disk.count_files(".backup") == 2);
+  CHECK(rig.disk.count_files(".state") == 0);
 }
 
 }  // namespace test_storage_faults

@@ -1,6 +1,7 @@
 #include "node/files/file_storage.h"
 
 #include <algorithm>
+#include <mutex>
 #include <utility>
 
 #include "node/files/log_files.h"
@@ -9,18 +10,35 @@
 
 namespace paxoscope::native {
 
-struct FileStorage::Disk {
+struct FileStorage::Disk : std::enable_shared_from_this<Disk> {
   Disk(std::unique_ptr<Folder> own, uint64_t file_bytes) : folder(std::move(own)), logs(*folder, file_bytes), states(*folder) {}
+
+  /// Each piece of a backup is a job of its own, so that WAL writes run in between.
+  void continue_backups() {
+    states.continue_backup();
+    const std::lock_guard lock(worker_mutex);
+    if (states.has_queued_backups() && worker != nullptr) (*worker)([disk = shared_from_this()] { disk->continue_backups(); });
+  }
+
   std::unique_ptr<Folder> folder;
   LogFiles logs;
   StateFiles states;
+  std::recursive_mutex worker_mutex;  ///< Guards `worker`, which may run a job at once.
+  const Worker* worker = nullptr;     ///< Null once the storage is being destroyed. A job must not own the thread that runs it.
 };
 
 FileStorage::FileStorage(std::unique_ptr<Folder> folder, Worker worker, uint64_t file_bytes)
-    : disk_(std::make_shared<Disk>(std::move(folder), file_bytes)), worker_(std::move(worker)), file_bytes_(file_bytes) {}
-FileStorage::~FileStorage() = default;
+    : disk_(std::make_shared<Disk>(std::move(folder), file_bytes)), worker_(std::move(worker)), file_bytes_(file_bytes) {
+  disk_->worker = &worker_;
+}
+
+FileStorage::~FileStorage() {
+  const std::lock_guard lock(disk_->worker_mutex);
+  disk_->worker = nullptr;
+}
 
 Result<void, StorageError> FileStorage::load(const std::function<Result<void>(std::string_view, bool)>& visit) {
+  disk_->states.drop_partial_backups();
   return disk_->logs.load(visit);
 }
 
@@ -86,7 +104,11 @@ std::string FileStorage::path_of_state(LogIndex position) const {
 }
 
 void FileStorage::keep_backup(LogIndex index, const BackupDone& done) {
-  worker_([disk = disk_, index, done] { done(disk->states.keep_backup(index)); });
+  worker_([disk = disk_, index, done] {
+    const bool is_copying = disk->states.has_queued_backups();
+    disk->states.queue_backup(index, done);
+    if (!is_copying) disk->continue_backups();
+  });
 }
 
 void FileStorage::drop_states_before(LogIndex position) {

@@ -3,7 +3,8 @@
 //   0000000000000007-9c1f….log     everything as of its beginning, then changes, a record for each write
 //   0000000000000007-9c1f….synced  how many of that log's records are known to be durable (sync_mark.h)
 //   0000000000150403-5be0….state   the state as of that entry
-//   0000000000150403-71d2….backup  a hard link to such a file, or a copy of it, which only the operator removes
+//   0000000000150403-71d2….backup  a copy of such a file, which only the operator removes
+//   0000000000150403-71d2….partial a backup that is still being written; the next start removes it
 //
 // The first number orders files, the second one is their records' seed. No file is ever cut, or continued by a later start: a
 // start reads the newest whole log and begins a new one, so nothing ever stands behind a torn end. Whatever fails once is never
@@ -25,7 +26,7 @@ namespace paxoscope::native {
 class FileStorage final : public Storage {
  public:
   static constexpr uint64_t kFileBytes = 64u << 20;
-  /// Does jobs in their order, on another thread or at once.
+  /// Does jobs in their order, on another thread or at once. A job may add another one.
   using Worker = std::function<void(std::function<void()> job)>;
 
   /// `file_bytes`: logs grow with the state up to this size, and beyond it only where everything needs more.

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstdio>
 #include <cstring>
 #include <map>
 #include <mutex>
@@ -58,7 +59,7 @@ class DescriptorReserve {
   }
 
  private:
-  static constexpr size_t kSpares = 7;  ///< Two logs, a sync mark, a snapshot being written, one being read, and two directory listings.
+  static constexpr size_t kSpares = 8;  ///< Two logs, a sync mark, a backup, a snapshot being written, one being read, and two listings.
 
   int directory_;
   std::mutex mutex_;
@@ -93,8 +94,9 @@ class RealFolder final : public Folder {
     if (::unlinkat(descriptor_, name.c_str(), 0) != 0) return failed("remove " + path_of(name));
     return {};
   }
-  bool link(const std::string& name, const std::string& new_name) override {
-    return ::linkat(descriptor_, name.c_str(), descriptor_, new_name.c_str(), 0) == 0;
+  Outcome<void> rename(const std::string& name, const std::string& new_name) override {
+    if (::renameat(descriptor_, name.c_str(), descriptor_, new_name.c_str()) != 0) return failed("rename " + path_of(name));
+    return {};
   }
 
   Outcome<File> create(const std::string& name) override {

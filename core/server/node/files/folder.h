@@ -25,9 +25,8 @@ class Folder {
   /// What the names stand for survives a crash from now on.
   virtual Outcome<void> sync_names() = 0;
   virtual Outcome<void> remove(const std::string& name) = 0;
-
-  /// Gives a file a second name, which must be free. Returns false if the file system cannot do that.
-  virtual bool link(const std::string& /*name*/, const std::string& /*new_name*/) { return false; }
+  /// `new_name` must be free.
+  virtual Outcome<void> rename(const std::string& name, const std::string& new_name) = 0;
 
   /// For writing; there must be none yet.
   virtual Outcome<File> create(const std::string& name) = 0;

@@ -13,8 +13,10 @@ namespace {
 
 constexpr const char* kStateEnding = ".state";
 constexpr const char* kBackupEnding = ".backup";
+constexpr const char* kPartialBackupEnding = ".partial";
 constexpr std::string_view kStateVersion = "paxoscope state 1, seed ";  ///< in a record that anybody can read, so that the file may be renamed
 constexpr uint64_t kUnsyncedBytes = 4u << 20;
+constexpr size_t kBackupPieceBytes = size_t{1} << 20;
 
 class FileParts final : public Parts {
  public:
@@ -76,27 +78,11 @@ bool is_whole(const std::shared_ptr<Folder>& folder, const std::string& name) {
   return !parts.broke_off();
 }
 
-/// Makes the copy durable, apart from its name. A failed copy is removed.
-Result<void, StorageError> copy_state_file(Folder& folder, const std::string& name, const std::string& copy_name) {
-  const auto copy = folder.create(copy_name);
-  if (!copy) return tl::unexpected<StorageError>(copy.error());
-  Result<void, StorageError> copied;
-  for (uint64_t at = 0, bytes = kUnsyncedBytes; copied && bytes == kUnsyncedBytes; at += bytes) {
-    copied = folder.read(name, at, kUnsyncedBytes).and_then([&](const std::string& block) {
-      bytes = block.size();
-      return folder.write(*copy, at, block);
-    });
-  }
-  if (copied) copied = folder.sync(*copy);
-  folder.close(*copy);
-  if (!copied) (void)folder.remove(copy_name);
-  return copied;
-}
-
 }  // namespace
 
 StateFiles::~StateFiles() {
   if (file_ >= 0) folder_.close(file_);
+  if (has_queued_backups() && backups_.front().file >= 0) folder_.close(backups_.front().file);
 }
 
 Result<void, StorageError> StateFiles::write(LogIndex position, std::string_view part) {
@@ -124,7 +110,7 @@ Result<void, StorageError> StateFiles::write(LogIndex position, std::string_view
   if (!files) return tl::unexpected<StorageError>(files.error());
   for (const NumberedFile& other : *files)
     if (other.number == position && other.seed != name_.seed)
-      if (auto removed = folder_.remove(other.name(kStateEnding)); !removed) return removed;
+      if (auto removed = remove_snapshot(other.name(kStateEnding)); !removed) return removed;
   return {};
 }
 
@@ -143,15 +129,53 @@ Result<void, StorageError> StateFiles::append(RecordKind kind, std::string_view 
   return written;
 }
 
-Result<std::string, StorageError> StateFiles::keep_backup(LogIndex index) {
-  // The server does not depend on a backup, so it keeps running without one.
-  const auto refuse = [](const std::string& reason) { return tl::unexpected<StorageError>({"cannot keep a backup: " + reason, true}); };
-  const std::string snapshot = state_file_of(folder_, index);
-  if (snapshot.empty()) return refuse("its snapshot cannot be found in " + folder_.path());
-  const std::string backup = NumberedFile{index, folder_.draw_file_seed()}.name(kBackupEnding);
-  if (!folder_.link(snapshot, backup))
-    if (const auto copied = copy_state_file(folder_, snapshot, backup); !copied) return refuse(copied.error().text);
-  return folder_.sync_names().map([&] { return folder_.path() + "/" + backup; });
+void StateFiles::queue_backup(LogIndex index, Storage::BackupDone done) {
+  backups_.push_back({{index, folder_.draw_file_seed()}, state_file_of(folder_, index), std::move(done)});
+}
+
+void StateFiles::continue_backup() {
+  const Result<bool, StorageError> copied = copy_piece(backups_.front());
+  if (copied && !*copied) return;
+  const Backup backup = std::move(backups_.front());
+  backups_.pop_front();
+  if (backup.file >= 0) folder_.close(backup.file);
+  if (backup.is_snapshot_dropped) (void)remove_snapshot(backup.snapshot);
+  const std::string partial = backup.name.name(kPartialBackupEnding), complete = backup.name.name(kBackupEnding);
+  if (const auto renamed = copied.and_then([&](bool) { return folder_.rename(partial, complete); }); !renamed) {
+    (void)folder_.remove(partial);
+    // The server does not depend on this file, so it keeps running.
+    return backup.done(tl::unexpected<StorageError>({"cannot write a backup: " + renamed.error().text, true}));
+  }
+  // A failure here does stop the server: the directory also names the WAL files, and a later sync may not report the error again.
+  backup.done(folder_.sync_names().map([&] { return folder_.path() + "/" + complete; }));
+}
+
+/// Returns whether the copy is complete. Each piece is synced, so that no single sync delays the WAL for long.
+Result<bool, StorageError> StateFiles::copy_piece(Backup& backup) {
+  if (backup.snapshot.empty()) return tl::unexpected<StorageError>({"its snapshot cannot be found in " + folder_.path(), true});
+  if (backup.file < 0) {
+    const auto file = folder_.create(backup.name.name(kPartialBackupEnding));
+    if (!file) return tl::unexpected<StorageError>(file.error());
+    backup.file = *file;
+  }
+  const auto piece = folder_.read(backup.snapshot, backup.copied_bytes, kBackupPieceBytes);
+  if (!piece) return tl::unexpected<StorageError>(piece.error());
+  const auto written = folder_.write(backup.file, backup.copied_bytes, *piece).and_then([&] { return folder_.sync(backup.file); });
+  backup.copied_bytes += piece->size();
+  return written.map([&] { return piece->size() < kBackupPieceBytes; });
+}
+
+void StateFiles::drop_partial_backups() {
+  if (const auto files = numbered_files(folder_, kPartialBackupEnding))
+    for (const NumberedFile& file : *files) (void)folder_.remove(file.name(kPartialBackupEnding));
+}
+
+/// If a queued backup needs the file, it is removed when that backup ends.
+Result<void, StorageError> StateFiles::remove_snapshot(const std::string& name) {
+  const auto backup = std::ranges::find(backups_, name, &Backup::snapshot);
+  if (backup == backups_.end()) return folder_.remove(name);
+  backup->is_snapshot_dropped = true;
+  return {};
 }
 
 void StateFiles::drop_unfinished() {
@@ -164,7 +188,7 @@ void StateFiles::drop_unfinished() {
 void StateFiles::drop_range(LogIndex first, LogIndex end) {
   if (const auto files = numbered_files(folder_, kStateEnding))
     for (const NumberedFile& file : *files)
-      if (file.number >= first && file.number < end) (void)folder_.remove(file.name(kStateEnding));
+      if (file.number >= first && file.number < end) (void)remove_snapshot(file.name(kStateEnding));
 }
 
 Result<std::unique_ptr<Parts>, StorageError> read_state_file(Folder& folder, LogIndex position) {

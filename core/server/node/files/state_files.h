@@ -1,6 +1,7 @@
 // The states that a server's storage keeps (file_storage.h). Calls block.
 #pragma once
 
+#include <deque>
 #include <memory>
 #include <string>
 
@@ -18,14 +19,31 @@ class StateFiles {
 
   /// As Storage::write_state. After a failure the state is given up, and the next part may begin another one.
   Result<void, StorageError> write(LogIndex position, std::string_view part);
-  /// As Storage::keep_backup. Each backup has a name of its own, so that removing one never removes another.
-  Result<std::string, StorageError> keep_backup(LogIndex index);
+  /// As Storage::keep_backup, but only queues the backup for continue_backup(). Its snapshot stays until it has been copied.
+  void queue_backup(LogIndex index, Storage::BackupDone done);
+  bool has_queued_backups() const { return !backups_.empty(); }
+  /// Copies one more piece of the oldest queued backup, and reports its result after the last piece or a failure.
+  void continue_backup();
+  /// Deletes the incomplete backups that an earlier process has left.
+  void drop_partial_backups();
   void drop_before(LogIndex position) { drop_range(0, position); }
   /// Deletes the snapshots from index `first` on and before index `end`.
   void drop_range(LogIndex first, LogIndex end);
   void drop_unfinished();
 
  private:
+  /// A copy of a snapshot. It has a temporary name until it is complete and durable.
+  struct Backup {
+    NumberedFile name;
+    std::string snapshot;  ///< The file to copy; empty if there is none.
+    Storage::BackupDone done;
+    bool is_snapshot_dropped = false;  ///< Only queued backups still need the snapshot.
+    Folder::File file = -1;
+    uint64_t copied_bytes = 0;
+  };
+
+  Result<bool, StorageError> copy_piece(Backup& backup);
+  Result<void, StorageError> remove_snapshot(const std::string& name);
   Result<void, StorageError> append(RecordKind kind, std::string_view payload);
 
   Folder& folder_;
@@ -34,6 +52,7 @@ class StateFiles {
   uint64_t end_ = 0;
   uint64_t synced_ = 0;     ///< bytes of it
   uint64_t records_ = 0;
+  std::deque<Backup> backups_;
 };
 
 /// One that may lie anywhere and have any name.

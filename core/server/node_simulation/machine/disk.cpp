@@ -31,10 +31,13 @@ class Disk::Directory final : public Folder {
     if (disk_.names_.erase(name) == 0) return missing(name);
     return {};
   }
-  bool link(const std::string& name, const std::string& new_name) override {
-    if (halted() || fails(FaultEffect::write_error)) return false;
-    const auto found = disk_.names_.find(name);
-    return found != disk_.names_.end() && disk_.names_.emplace(new_name, found->second).second;
+  Outcome<void> rename(const std::string& name, const std::string& new_name) override {
+    if (halted() || fails(FaultEffect::write_error)) return io_error();
+    const auto file = disk_.names_.extract(name);
+    if (!file) return missing(name);
+    PAXO_ASSERT(!disk_.names_.contains(new_name));
+    disk_.names_[new_name] = file.mapped();
+    return {};
   }
 
   Outcome<File> create(const std::string& name) override {

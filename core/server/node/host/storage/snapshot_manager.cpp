@@ -95,7 +95,7 @@ void SnapshotManager::snapshot_ended(LogIndex index, bool may_compact, const Sto
   }
 }
 
-/// The storage works in order, so a later call that drops the snapshot cannot overtake this one.
+/// The storage finishes backups in order, and keeps their snapshots until then, even if they are dropped.
 void SnapshotManager::keep_backup(LogIndex index, NodeCore::Done done) {
   backup_requesters_.push_back(std::move(done));
   disk_.keep_backup(index, [this](const std::string& path, const StorageError* full) {
