@@ -1,5 +1,6 @@
 """`paxoscope open`, on a small stand-in for the site. Runs $PAXOSCOPE_PROGRAM, or build/native/paxoscope."""
 
+import html
 import http.client
 import json
 import os
@@ -70,7 +71,7 @@ class OpenTest(unittest.TestCase):
             self.assertEqual(json.loads(request(url, "/opened" + query)[2]), list(traces))
             self.assertEqual(request(url, "/opened/1" + query)[2].decode(), traces["2.jsonl"])
             self.assertEqual(request(url, "/opened/2" + query)[0], 404)
-            for path in ("/opened", "/opened/0", "/launch"):
+            for path in ("/opened", "/opened/0"):
                 for wrong in ("?", "?token=", "?token=" + "0" * 32, query[:-1], query + "0"):
                     self.assertEqual(request(url, path + wrong)[0], 403, path + wrong)
             self.assertEqual(request(url, "/opened/0")[0], 403)
@@ -159,7 +160,7 @@ class OpenTest(unittest.TestCase):
 
     @contextmanager
     def launched(self, target):
-        """Yields the URL that the command prints, and the one that it passes to the browser."""
+        """Yields the URL that the command prints, and what it passes to the browser."""
         pipe = self.directory / "url"
         os.mkfifo(pipe)
         browser = self.directory / "browser"
@@ -179,11 +180,10 @@ class OpenTest(unittest.TestCase):
         (self.directory / "own.toml").write_text('title = "Mine"\nduration = "1s"\n')
         for target in ("trace.jsonl", "own.toml"):
             with self.subTest(target), self.launched(target) as (url, received):
-                origin, query = re.fullmatch(r"(.*)/launch(\?token=\w+)", received).groups()
-                self.assertNotEqual(request(url, "/opened/0" + query)[0], 200)
-                status, headers, _ = request(url, "/launch" + query)
-                self.assertEqual((status, origin + headers["location"]), (303, url))
-                self.assertEqual(request(url, "/launch" + query)[0], 403)
+                redirect = Path(received)
+                self.assertEqual(redirect.stat().st_mode & 0o777, 0o600)
+                self.assertEqual(html.unescape(re.search(r'"0;url=([^"]*)"', redirect.read_text())[1]), url)
+            self.assertFalse(Path(received).parent.exists())
 
     def test_finds_the_site_beside_a_linked_program(self):
         del self.environment["PAXOSCOPE_SITE"]

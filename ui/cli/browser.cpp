@@ -1,9 +1,12 @@
 #include "ui/cli/browser.h"
 
 #include <cstdlib>
+#include <fstream>
 #include <vector>
 
 #include "base/words.h"
+#include "engine/export/xml_text.h"
+#include "node/platform/private_file.h"
 #include "process/spawn.h"
 
 namespace paxoscope::command {
@@ -44,6 +47,18 @@ bool launch_browser(const std::string& url) {
     if (testing::spawn_process(launch) >= 0) return true;
   }
   return false;
+}
+
+Result<RedirectFile> RedirectFile::create(const std::string& url) {
+  auto directory = testing::TemporaryDirectory::create();
+  if (!directory) return tl::unexpected<Error>(directory.error());
+  RedirectFile file(std::move(*directory));
+  if (!native::platform::make_private(file.path())) return fail("cannot create " + file.path());
+  std::ofstream out(file.path());
+  out << R"(<!doctype html><title>Paxoscope</title><meta http-equiv="refresh" content="0;url=)"
+      << xml_escaped(url) << "\">\n";
+  if (!out.flush()) return fail("cannot write " + file.path());
+  return file;
 }
 
 }  // namespace paxoscope::command

@@ -109,32 +109,23 @@ std::optional<native::SiteResponse> opened_file_response(const std::vector<Named
   return std::nullopt;
 }
 
-/// Other users can read the browser's command line. So a URL with a token or a file's contents is not passed
-/// there; the browser gets one that redirects to it, and that works only once.
-class LaunchRedirect {
- public:
-  /// `location` follows the "/" of the site's URL, and so does the result.
-  std::string offer(const std::string& location) {
-    location_ = "/" + location;
-    return concat(kPath.substr(1), token_.url_query());
+/// Starts a browser at `url`. If that is private, the caller must keep the returned file while it serves.
+std::optional<RedirectFile> show_in_browser(const std::string& url, bool is_private) {
+  std::optional<RedirectFile> redirect;
+  if (is_private) {
+    auto created = RedirectFile::create(url);
+    if (!created) {
+      print_safe_line(stderr, concat("paxoscope: ", created.error().text, "; open the URL above yourself"));
+      return redirect;
+    }
+    redirect.emplace(std::move(*created));
   }
-
-  std::optional<native::SiteResponse> respond(std::string_view target) {
-    if (!target.starts_with(concat(kPath, "?"))) return std::nullopt;
-    if (location_.empty() || !token_.is_in(target))
-      return private_response(403, "text/plain",
-                              "This URL works only once. Open the URL that paxoscope open printed.\n");
-    native::SiteResponse response = private_response(303, "text/plain", "");
-    response.headers.emplace_back("Location", std::exchange(location_, {}));
-    return response;
-  }
-
- private:
-  static constexpr std::string_view kPath = "/launch";
-
-  native::AccessToken token_;
-  std::string location_;  ///< Empty unless it is on offer.
-};
+  if (!launch_browser(redirect ? redirect->path() : url))
+    print_safe_line(stderr, "paxoscope: could not start a browser; open the URL above yourself");
+  else if (redirect)
+    print_safe_line(stderr, "If the browser reports a missing file, open the URL above yourself.");
+  return redirect;
+}
 
 Result<std::string> listen_for_browser(native::SiteServer& server, std::optional<uint16_t> port) {
   auto url = server.listen(port.value_or(kFirstSitePort));
@@ -158,12 +149,10 @@ int open_visualizer(const OpenArguments& arguments) {
 
   const native::StaticSite site(*directory);
   const native::AccessToken token;
-  LaunchRedirect redirect;
   native::SiteServer server([&](native::SiteRequest request) {
     // A service worker would outlast this command, and hide the next program that uses the port.
     if (request.path == "/service-worker.js") request.path = "/retired-worker.js";
     auto response = opened_file_response(*files, token, request.path);
-    if (!response) response = redirect.respond(request.path);
     return response ? std::move(*response) : site.get(request);
   });
   const auto origin = listen_for_browser(server, arguments.port);
@@ -173,8 +162,7 @@ int open_visualizer(const OpenArguments& arguments) {
   say("Paxoscope is running at ", *origin, location, "   (press Ctrl-C to stop)");
   std::error_code ignored;
   const bool shows_file = recorded || (!targets.empty() && std::filesystem::exists(targets.front(), ignored));
-  if (!arguments.no_browser && !launch_browser(*origin + (shows_file ? redirect.offer(location) : location)))
-    print_safe_line(stderr, "paxoscope: could not start a browser; open the URL above yourself");
+  const auto redirect = arguments.no_browser ? std::nullopt : show_in_browser(*origin + location, shows_file);
   server.run();
   return kHeld;
 }

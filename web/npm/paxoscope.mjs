@@ -3,7 +3,8 @@
 // and hands the other subcommands to the native program.
 import {spawn} from 'node:child_process';
 import {randomBytes, timingSafeEqual} from 'node:crypto';
-import {closeSync, createReadStream, existsSync, openSync, readFileSync, readSync, statSync} from 'node:fs';
+import {closeSync, createReadStream, existsSync, mkdtempSync, openSync, readFileSync, readSync, rmSync, statSync, writeFileSync} from 'node:fs';
+import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {pipeline} from 'node:stream';
 import {fileURLToPath} from 'node:url';
@@ -72,28 +73,24 @@ function readTarget({url = ''}, tokenQuery) {
 }
 
 /**
- * Other users can read the browser's command line. So a URL with a token or a file's contents is not passed there; the browser gets
- * one that redirects to it, and that works only once.
- * @param {string} location what follows the '/' of the site's URL
- * @returns {{location: string, handler: Handler}}
+ * Returns the path of an HTML file that redirects to `url`, that only its owner can read, and that is removed at exit. Other users can
+ * read the browser's command line, so this file stands in for a URL that has a token or a file's contents.
+ * @param {string} url
  */
-function launchRedirect(location) {
-  const tokenQuery = drawTokenQuery();
-  let isUsed = false;
-  return {
-    location: `launch${tokenQuery}`,
-    handler(request, response) {
-      const {name, hasToken} = readTarget(request, tokenQuery);
-      if (name !== '/launch') return false;
-      if (isUsed || !hasToken) {
-        response.writeHead(403, {'content-type': 'text/plain'}).end('This URL works only once. Open the URL that paxoscope open printed.\n');
-      } else {
-        isUsed = true;
-        response.writeHead(303, {'location': `/${location}`, 'cache-control': 'no-store'}).end();
-      }
-      return true;
-    },
-  };
+function createRedirectFile(url) {
+  const directory = mkdtempSync(path.resolve(tmpdir(), 'paxoscope-'));
+  const remove = () => rmSync(directory, {recursive: true, force: true});
+  process.once('exit', remove);
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
+    process.once(signal, () => {
+      remove();
+      process.kill(process.pid, signal === 'SIGHUP' && process.platform === 'win32' ? 'SIGTERM' : signal);
+    });
+  }
+  const file = path.join(directory, 'open.html');
+  const escaped = url.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
+  writeFileSync(file, `<!doctype html><title>Paxoscope</title><meta http-equiv="refresh" content="0;url=${escaped}">\n`, {mode: 0o600});
+  return file;
 }
 
 /**
@@ -190,6 +187,19 @@ async function launchBrowser(url) {
   return false;
 }
 
+/**
+ * @param {string} url
+ * @param {boolean} isPrivate
+ */
+async function showInBrowser(url, isPrivate) {
+  try {
+    if (!await launchBrowser(isPrivate ? createRedirectFile(url) : url)) throw new Error('could not start a browser');
+    if (isPrivate) printLine(process.stderr, 'If the browser reports a missing file, open the URL above yourself.');
+  } catch (error) {
+    printLine(process.stderr, `paxoscope: ${/** @type {Error} */ (error).message}; open the URL above yourself`);
+  }
+}
+
 async function main() {
   const words = process.argv.slice(2);
   const {program, problem} = findNativeProgram();
@@ -217,17 +227,11 @@ async function main() {
 
   const recorded = targets.length > 1 || targets.some(holdsRecordedData);
   const tokenQuery = drawTokenQuery();
-  const handlers = recorded ? [openedFilesHandler(targets, tokenQuery)] : [];
+  const intercept = recorded ? openedFilesHandler(targets, tokenQuery) : undefined;
   const location = recorded ? `${tokenQuery}#opened` : targets.length ? await fragmentOf(targets[0]) : '';
-  const redirect = targets.some((target) => existsSync(target)) ? launchRedirect(location) : undefined;
-  if (redirect) handlers.push(redirect.handler);
-  /** @type {Handler} */
-  const intercept = (request, response) => handlers.some((handler) => handler(request, response));
   const {address} = await serveTemporarily(fileURLToPath(kSite), Number(port), undefined, intercept);
   printLine(process.stdout, `Paxoscope is running at ${address}${location}   (press Ctrl-C to stop)`);
-  if (!values['no-browser'] && !await launchBrowser(address + (redirect?.location ?? location))) {
-    printLine(process.stderr, 'paxoscope: could not start a browser; open the URL above yourself');
-  }
+  if (!values['no-browser']) await showInBrowser(address + location, targets.some((target) => existsSync(target)));
 }
 
 main().catch((error) => {

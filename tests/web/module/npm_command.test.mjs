@@ -1,8 +1,8 @@
 // `npx paxoscope` with traces and histories, in a copy of the package with a stand-in for the site.
 import assert from 'node:assert/strict';
-import {spawn, spawnSync} from 'node:child_process';
+import {execFileSync, spawn, spawnSync} from 'node:child_process';
 import {once} from 'node:events';
-import {cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs';
+import {cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync} from 'node:fs';
 import http from 'node:http';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
@@ -23,10 +23,11 @@ const kFiles = {
   'history.txt': '0 :invoke :write 1\n'.repeat(20_000),
 };
 for (const [name, text] of Object.entries(kFiles)) writeFileSync(path.join(directory, name), text);
-const kCommand = ['web/npm/paxoscope.mjs', '--port', '0', '--no-browser'];
+const kCommand = ['web/npm/paxoscope.mjs', '--port', '0'];
 
-async function whileServing(files, body) {
-  const server = spawn(process.execPath, [...kCommand, ...files], {cwd: directory});
+async function whileServing(files, body, browser = '') {
+  const words = [...kCommand, ...files, ...browser ? [] : ['--no-browser']];
+  const server = spawn(process.execPath, words, {cwd: directory, env: {...process.env, BROWSER: browser}});
   const ended = once(server, 'exit');
   try {
     const [line] = await Promise.race([once(server.stdout, 'data'), once(server.stderr, 'data')]);
@@ -52,7 +53,7 @@ test('npx paxoscope serves a history, a trace or several traces to the page', as
 });
 
 test('npx paxoscope keeps the files from other sites and other users', () => whileServing(['one.jsonl'], async (url) => {
-  for (const name of ['opened', 'opened/0', `opened/0?token=${'0'.repeat(32)}`, 'launch']) {
+  for (const name of ['opened', 'opened/0', `opened/0?token=${'0'.repeat(32)}`]) {
     assert.equal((await fetch(new URL(name, url))).status, 403, name);
   }
   const file = served('opened/0', url);
@@ -60,6 +61,19 @@ test('npx paxoscope keeps the files from other sites and other users', () => whi
   const [response] = await once(http.get(file, {headers: {host: 'other.test'}}), 'response');
   assert.equal(response.resume().statusCode, 403);
 }));
+
+test('npx paxoscope starts the browser on a private file that redirects, and removes it', async () => {
+  const [browser, pipe] = ['browser', 'received'].map((name) => path.join(directory, name));
+  writeFileSync(browser, '#!/bin/sh\nprintf %s "$1" >received\n', {mode: 0o755});
+  execFileSync('mkfifo', [pipe]);
+  let received = '';
+  await whileServing(['one.jsonl'], (url) => {
+    received = execFileSync('cat', [pipe], {encoding: 'utf8', timeout: 60_000});
+    assert.equal(statSync(received).mode & 0o777, 0o600);
+    assert.ok(readFileSync(received, 'utf8').includes(`"0;url=${url}"`));
+  }, browser);
+  assert.ok(!existsSync(path.dirname(received)));
+});
 
 test('npx paxoscope names a missing file', () => {
   const result = spawnSync(process.execPath, [...kCommand, 'one.jsonl', 'three.jsonl'], {cwd: directory, encoding: 'utf8'});
