@@ -285,6 +285,23 @@ TEST_SUITE("client connection") {
     }
   }
 
+  TEST_CASE("the part of a pipeline that is still in the socket shares the failure, and so does WATCH") {
+    for (const char* first : {"INCR a\n", "WATCH a\n", "MULTI\nPING\nINCR a\nEXEC\n"}) {
+      CAPTURE(first);
+      Bench bench;
+      bench.send(first + std::string("GET a\n"));
+      bench.unread_input = true;
+      bench.answer(0, "-TRYAGAIN no leader\r\n");
+      bench.send("INCR b\nMULTI\nPING\nINCR b\nEXEC\n");
+      bench.unread_input = false;
+      bench.send("GET b\nWATCH b\nMULTI\nINCR b\nEXEC\n");
+      CHECK(bench.read_replies().ends_with("because WATCH failed.\r\n"));
+      CHECK(bench.started.size() == 1);
+      bench.send("INCR c\n");
+      CHECK(bench.started.back() == "INCR c");
+    }
+  }
+
   TEST_CASE("a command that is encoded in place has the bytes of its Request") {
     std::string encoded = "left over from the previous command";
     for (const size_t size : {0, 9, 10, 99, 100, 70'000}) {

@@ -136,9 +136,8 @@ void ClientConnection::take_commands(int64_t now_ms) {
       ++counts_->commands;
     }
     begin_ += parsed.bytes;
-    bytes_after_failure_ -= std::min(bytes_after_failure_, parsed.bytes);
   }
-  forget_failed_watch_if_idle();
+  forget_failures_if_idle();
 }
 
 /// Starts, queues or rejects the command in `words_`, which has this size. Returns false if it has to wait.
@@ -161,9 +160,10 @@ bool ClientConnection::take_command(size_t bytes) {
     const auto charge =
         request_memory(kind, transaction->bytes, commands_.transaction_reservation(*transaction));
     if (!charge) return false;
+    uses_store_ = true;
     const Commands::Answer answer = reserve_reply(transaction->reply_bound, *charge);
     const Transaction finished = transaction_.finish();
-    shares_failure(kind) ? answer(kEarlierFailure) : commands_.execute(client_, finished, answer);
+    shares_failure(finished.writes) ? answer(kEarlierFailure) : commands_.execute(client_, finished, answer);
   } else if (std::optional<std::string> reply = transaction_.intercept(command, words_)) {
     reply_now(std::move(*reply));
   } else {
@@ -174,9 +174,12 @@ bool ClientConnection::take_command(size_t bytes) {
         kind, bytes,
         uses_store ? commands_.reply_reservation(command, words_) : reply_overhead_bound(command, words_));
     if (!charge) return false;
-    Commands::Answer answer = command.name == "WATCH" ? reserve_watch_reply(*charge)
-                                                      : reserve_reply(reply_bound(command, words_), *charge);
-    if (shares_failure(kind))
+    const bool watches = command.name == "WATCH";
+    if (kind != Kind::local) uses_store_ = uses_store || watches;
+    Commands::Answer answer =
+        watches ? reserve_watch_reply(*charge) : reserve_reply(reply_bound(command, words_), *charge);
+    // WATCH goes through the log, like a write.
+    if ((uses_store || watches) && shares_failure(kind != Kind::reads))
       answer(kEarlierFailure);
     else
       commands_.take(client_, command, words_, std::move(answer));
@@ -184,10 +187,10 @@ bool ClientConnection::take_command(size_t bytes) {
   return true;
 }
 
-/// Returns whether the next command is refused because it was waiting when an earlier one failed. If each
-/// had a request timeout of its own, the client could time out first and send the whole pipeline again.
-bool ClientConnection::shares_failure(Kind kind) const {
-  return bytes_after_failure_ != 0 && (kind == Kind::writes || (kind == Kind::reads && !client_.reads_here));
+/// Returns whether the next read or write is refused because its pipeline has failed. If each command had a
+/// request timeout of its own, the client could time out first and send the whole pipeline again.
+bool ClientConnection::shares_failure(bool writes) const {
+  return pipeline_failed_ && (writes || !client_.reads_here);
 }
 
 /// Returns whether a command of this kind may start alongside those in flight, and if so records its kind.
@@ -230,9 +233,7 @@ Commands::Answer ClientConnection::reserve_reply(size_t bound, const CommandChar
   const uint64_t number = replies_.reserve(bound, charge);
   report_memory();
   return [this, number](std::string&& reply) {
-    if (reply.starts_with('-') && blocked_ && (kind_ == Kind::reads || kind_ == Kind::writes) &&
-        reports_outage(reply))
-      bytes_after_failure_ = input().size();
+    if (reply.starts_with('-') && blocked_ && uses_store_ && reports_outage(reply)) pipeline_failed_ = true;
     drop_if_unaffordable(number, reply);
     fill_reply(number, std::move(reply));
   };
@@ -256,8 +257,10 @@ bool ClientConnection::has_waiting_input() {
 }
 
 /// Runs before the error reply leaves, so any input that is waiting was sent without knowledge of it.
-void ClientConnection::forget_failed_watch_if_idle() {
-  if (transaction_.watch_failed() && !has_waiting_input()) transaction_.forget_failed_watch();
+void ClientConnection::forget_failures_if_idle() {
+  if ((!pipeline_failed_ && !transaction_.watch_failed()) || has_waiting_input()) return;
+  pipeline_failed_ = false;
+  transaction_.forget_failed_watch();
 }
 
 /// go-redis sends a whole pipeline again if its first reply is TRYAGAIN, although the later commands may have
@@ -336,7 +339,7 @@ void ClientConnection::sent(size_t bytes, int64_t now_ms) {
 
 void ClientConnection::flush(int64_t now_ms) {
   if (state_ == State::closed) return;
-  forget_failed_watch_if_idle();
+  forget_failures_if_idle();
   if (replies_.output().empty() && !awaits_socket_) output_ms_ = now_ms;
   replies_.collect([this](std::string& error, bool is_last) { prevent_pipeline_retry(error, is_last); });
   take_turn(now_ms, false);

@@ -128,7 +128,7 @@ class ClientConnection final : private ReplyScheduler {
   void take_commands(int64_t now_ms);
   bool take_command(size_t bytes);
   bool admit(Kind kind);
-  bool shares_failure(Kind kind) const;
+  bool shares_failure(bool writes) const;
   std::optional<CommandCharge> request_memory(Kind kind, size_t bytes, size_t reservation);
   Commands::Answer reserve_reply(size_t bound, const CommandCharge& charge);
   Commands::Answer reserve_watch_reply(const CommandCharge& charge);
@@ -141,7 +141,7 @@ class ClientConnection final : private ReplyScheduler {
   void fill_reply(uint64_t number, std::string&& reply);
   void reply_now(std::string reply) { fill_reply(replies_.reserve(0), std::move(reply)); }
   bool has_waiting_input();
-  void forget_failed_watch_if_idle();
+  void forget_failures_if_idle();
   void prevent_pipeline_retry(std::string& error, bool is_last_reply);
   void flush(int64_t now_ms);
   void take_turn(int64_t now_ms, bool has_new_input);
@@ -165,9 +165,10 @@ class ClientConnection final : private ReplyScheduler {
 
   size_t next_command_bytes_ = 0;  ///< The first command in the input has at least this size.
 
-  bool blocked_ = false;            ///< The input starts with a whole command, which may not start yet.
-  size_t bytes_after_failure_ = 0;  ///< The input that remains of what had arrived when a command failed.
-  Kind kind_ = Kind::local;         ///< The kind of the commands in flight.
+  bool blocked_ = false;          ///< The input starts with a whole command, which may not start yet.
+  bool pipeline_failed_ = false;  ///< A command failed in an outage, and input has been waiting ever since.
+  Kind kind_ = Kind::local;       ///< The kind of the commands in flight.
+  bool uses_store_ = false;       ///< The commands in flight read, write or watch keys.
   TransactionQueue transaction_;
   std::string watch_in_flight_;  ///< The WATCH command that awaits its reply, as a RESP array.
 
