@@ -36,13 +36,16 @@ struct Behaviour {
   std::string (*after_applying)(const std::unordered_set<uint32_t>&, Rows&) = [](const auto&, Rows&) {
     return std::string();
   };
+  uint32_t constants = 0;  ///< The size of an unordered container that only the constructor fills.
 };
 
 /// A table, which it saves in iteration order, and a queue of the latest writes. No answer shows either.
 template <class Table>
 class Shop final : public StateMachine<Row> {
  public:
-  explicit Shop(const Behaviour& behaviour) : behaviour_(behaviour) {}
+  explicit Shop(const Behaviour& behaviour) : behaviour_(behaviour) {
+    for (uint32_t key = 0; key < behaviour.constants; ++key) constants_[key] = key;
+  }
 
   std::string apply(LogIndex /*position*/, const Row& row) override {
     table_[row.key] = row.value;
@@ -83,6 +86,7 @@ class Shop final : public StateMachine<Row> {
   Behaviour behaviour_;
   Table table_;
   Rows queue_;
+  std::unordered_map<uint32_t, uint32_t> constants_;
 };
 using SortedShop = Shop<std::map<uint32_t, uint32_t>>;
 using HashedShop = Shop<std::unordered_map<uint32_t, uint32_t>>;
@@ -138,6 +142,11 @@ TEST_SUITE("test_state_machine") {
     }
     CHECK(SortedShop::test({.after_reading = swap_keys_and_values}, 1)
               .report.find("had the same bytes in another order.") != std::string::npos);
+  }
+
+  TEST_CASE("it fails beside a constant unordered container") {
+    const TestOutcome outcome = SortedShop::test({.after_reading = swap_keys_and_values, .constants = 2}, 20);
+    CHECK_MESSAGE(outcome.check == "snapshot", outcome.report);
   }
 
   TEST_CASE("it fails beside an unordered container too, while that is small") {

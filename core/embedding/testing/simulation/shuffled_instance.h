@@ -15,7 +15,10 @@ class ShuffledInstance {
  public:
   /// With the seed 0, the containers have their usual order.
   ShuffledInstance(const detail::TestedApplication& application, uint64_t seed)
-      : shuffles_(seed != 0), shuffler_(seed), instance_(create(application)) {}
+      : shuffles_(seed != 0), shuffler_(seed), instance_(create(application)) {
+    // A container that only the constructor fills, such as a table of constants, is no part of the state.
+    shuffler_.second_insertions = shuffler_.third_insertions = 0;
+  }
 
   std::string apply(LogIndex index, std::string_view entry) {
     const ShuffledHashOrder order = shuffle();

@@ -7,7 +7,7 @@
 namespace paxoscope::simulation {
 namespace {
 
-/// About every second shuffle reorders a container of three elements, so all of them practically never fail.
+/// A shuffle reorders three elements about half the time, so it is very unlikely that none of these does.
 constexpr uint64_t kMaxShuffles = 40;
 
 std::array<size_t, 256> count_bytes(const SavedState& state) {
