@@ -22,6 +22,7 @@ TEST_SUITE("base") {
   TEST_CASE("csv_cell: no formula begins, whichever separator a spreadsheet expects") {
     CHECK(csv_cell("2021-0042; \"x=1\", -1") == R"("2021-0042; ""x=1"", -1")");
     CHECK(csv_cell("=1;+1;-1;@A1;＝1;") == R"("'=1;'+1;'-1;'@A1;'＝1;")");
+    CHECK(csv_cell("＋1;－1;＠A1;１７;Ａｎｎａ") == R"("'＋1;'－1;'＠A1;１７;Ａｎｎａ")");
     CHECK(csv_cell("a; =1;\"=1") == R"("a;' =1;'""=1")");
     CHECK(csv_cell("a\t=1\n=1\r=1") == "\"a\t'=1\n'=1\r'=1\"");
   }

@@ -10,8 +10,9 @@ namespace paxoscope {
 /// Returns whether a spreadsheet could evaluate a cell that begins with `text`.
 inline bool begins_formula(std::string_view text) {
   text.remove_prefix(std::min(text.find_first_not_of(" \"\t\r\n"), text.size()));
-  // East Asian spreadsheets treat the full-width forms from U+FF00 like ASCII.
-  return text.find_first_of("=+-@") == 0 || text.starts_with("\xef\xbc");
+  // East Asian spreadsheets also accept the full-width forms of these four characters.
+  const bool full_width = text.starts_with("\xef\xbc") && text.find_first_of("\x9d\x8b\x8d\xa0", 2) == 2;
+  return text.find_first_of("=+-@") == 0 || full_width;
 }
 
 /// Returns `text` as a quoted cell (RFC 4180), with an apostrophe wherever a formula could begin. A
