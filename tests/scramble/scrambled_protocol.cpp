@@ -183,6 +183,12 @@ class ScrambledReplica final : public Replica<Command> {
     return original_->unstored_acceptances();
   }
   bool only_relays(const Envelope& message) const override { return original_->only_relays(message); }
+  bool open_attempts(std::vector<News<Command>>& open) const override {
+    return original_->open_attempts(open);
+  }
+  bool defer_writes() override { return original_->defer_writes(); }
+  void reseed(uint64_t seed) override { original_->reseed(seed); }
+  void adopt_timestamp(const ChosenTimestamp& chosen) override { original_->adopt_timestamp(chosen); }
 
  private:
   const ScrambledProtocol& protocol_;
