@@ -417,8 +417,8 @@ ListedStudent student_in(const Row& row, const std::vector<Field>& fields) {
 
 /// Returns whether `number` is one such as "2.021E+11", which is how a spreadsheet saves a long number.
 bool has_exponent(std::string_view number) {
-  return number.find("E+") != std::string_view::npos &&
-         number.find_first_not_of("0123456789.,E+") == std::string_view::npos;
+  return (number.find("E+") != std::string_view::npos || number.find("e+") != std::string_view::npos) &&
+         number.find_first_not_of("0123456789.,Ee+") == std::string_view::npos;
 }
 
 Result<void> check_distinct(const std::vector<ListedStudent>& students) {
