@@ -56,9 +56,10 @@ function choosePassMark(masteryScore, packaged) {
  */
 function storeHandIn({get, set}, code) {
   const earlier = String(get('comments'));
-  if (earlier.includes(code)) return true;
+  // The last code in the field is the one that counts.
+  if (earlier.trimEnd().endsWith(code)) return true;
   if (code.length >= kMaxFieldLength || !set('comments', `${code} `)) return false;
-  return earlier.length + code.length < kMaxFieldLength || String(get('comments')).includes(code);
+  return earlier.length + code.length < kMaxFieldLength || String(get('comments')).trimEnd().endsWith(code);
 }
 
 /**

@@ -264,6 +264,16 @@ test('an assignment in an LMS knows the student, resumes, and reports its result
       const isStored = /PXA1\.[\w-]+\.\w{8}/.test((await full.leave()).comments);
       assert.deepEqual({isWarned, isStored}, {isWarned: appends, isStored: !appends});
     }
+
+    const handIn = async (earlier) => {
+      const attempt = await open({core: student, comments: earlier});
+      await attempt.appendComments();
+      await attempt.press('Time out: A\'s election timer');
+      await attempt.press('Hand in');
+      return (await attempt.leave()).comments;
+    };
+    const once = await handIn('');
+    assert.equal(await handIn(once + comments), once + comments + once, 'a code that is handed in again comes last');
   }));
 });
 
