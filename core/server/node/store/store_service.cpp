@@ -40,7 +40,7 @@ void restore_once(NodeCore& node, std::string_view file_name, Result<std::unique
       return done(RestoreOutcome::ignored);
     return refuse(concat("this cluster has already been restored",
                          source.name.empty() ? "" : " from a different backup, " + quote(source.name),
-                         "; remove --restore to keep its data, or restore into a new cluster with empty data "
+                         "; remove --restore to keep its data, or restore into a new cluster with new data "
                          "directories"));
   }
   if (!saved) return refuse(saved.error().text);

@@ -22,9 +22,9 @@ class BackupAssembler {
   };
 
   static constexpr const char* kHoldsData =
-      "the cluster already holds data; restore into a new cluster with empty data directories";
+      "the cluster already holds data; restore into a new cluster with new data directories";
   static constexpr const char* kOtherBackup =
-      "the restore of a different backup has begun; give all servers that file, or start again with empty "
+      "the restore of a different backup has begun; give all servers that file, or start again with new "
       "data directories";
 
   /// Applies the content of a kBrought entry. Returns the backup's header if that completed the restore.
