@@ -18,7 +18,7 @@ struct Request {
   K key{};
   V value{};        ///< write
   Session session;  ///< write, with Config::drop_repeats
-  /// With Config::retry_anywhere: the same for all attempts of a write, or 0. Before any server takes another step, the host
+  /// With Config::drop_repeats: the same for all attempts of a write, or 0. Before any server takes another step, the host
   /// must pass the results of QuorumRegister::take_timestamps() to adopt_timestamp() wherever another attempt is open. It
   /// must do the same for a later attempt, directly after request().
   uint64_t write_id = 0;

@@ -17,7 +17,7 @@ std::string mermaid_text(std::string_view text);
 /// people and the scenario did meanwhile.
 std::string mermaid_diagram(const Run& run, TimeUs from_us, TimeUs to_us);
 /// A log with vector clocks for ShiViz, of everything computed so far, heartbeats left out. It starts with its parser expression and
-/// an empty line, as ShiViz expects of an uploaded file: (?<host>\S*) (?<clock>{.*})\n(?<event>.*)
+/// an empty line, as ShiViz expects of an uploaded file.
 std::string shiviz_log(const Run& run);
 /// Where the run stands, how to get there again, and what was found: for a report of a problem.
 std::string problem_report(const Run& run);
