@@ -118,6 +118,14 @@ TEST_SUITE("library identity") {
     CHECK(cluster.at(3).missing_founders().empty());
   }
 
+  TEST_CASE("founders need no direct link to each other") {
+    OperatedCluster cluster;
+    cluster.drops = [](const auto& message) { return message.from != 1 && message.to != 1; };
+    cluster.start_founders();
+    cluster.decide(1, "a");
+    CHECK(cluster.delivered(3) == "a");
+  }
+
   TEST_CASE("a founder that has missed the end of the founding finishes it with one peer") {
     OperatedCluster cluster;
     cluster.start_founders();
@@ -328,6 +336,9 @@ TEST_SUITE("library identity") {
     cluster.drops = [](const auto& message) {
       return (message.from == 3 || message.to == 3) && omnipaxos::detail::greeting_in(message);
     };
+    // Like a replica of 0.7.0, server 3 works with everybody.
+    cluster.disks[3].state.edit().identity = to_bytes(omnipaxos::detail::StorageIdentity{
+        .server = 3, .storages = {{3, 1}}, .is_migrated = true, .unidentified = set_of({1, 2, 4})});
     cluster.start_founders();
     REQUIRE(cluster.start(Config::with(1, 4, {}).value(), false) == "");
     cluster.run();

@@ -42,7 +42,7 @@ bool has_majority_of(ServerSet members, ServerSet servers) {
 }  // namespace
 
 Handshakes::Handshakes(StorageIdentity identity, ServerSet members, uint32_t period_ticks, Logger* logger)
-    : identity_(std::move(identity)), period_ticks_(period_ticks), logger_(logger) {
+    : identity_(std::move(identity)), period_ticks_(period_ticks), logger_(logger), confirmed_(self()) {
   // A spare and a removed server wait until they are needed, because their peers may be gone.
   if (contains(members, identity_.server)) requests_ = requested_ = members & ~self();
 }
@@ -88,11 +88,19 @@ bool Handshakes::record(const Greeting& greeting) {
   const StorageIdentity& peer = greeting.sender;
   bool has_changed = false;
   const auto add = [&](ServerId server, uint64_t storage) {
-    has_changed |= identity_.storages.emplace(server, storage).second;
+    if (!identity_.storages.emplace(server, storage).second) return;
+    has_changed = true;
+    confirmed_ = self();
     identity_.unidentified &= ~server_bit(server);
   };
   add(peer.server, peer.storage_of(peer.server));
-  if (identity_.awaits_founders && peer.awaits_founders) recorded_by_[peer.server] = peer.storages;
+  if (identity_.awaits_founders && peer.awaits_founders) {
+    for (const auto& [server, storage] : peer.storages) add(server, storage);
+    if (peer.storages == identity_.storages && (greeting.confirmed & ~confirmed_) != 0) {
+      confirmed_ |= greeting.confirmed;
+      requests_ |= required_founders();
+    }
+  }
   if (!greeting.is_established) return has_changed;
 
   if (identity_.awaits_founders) {
@@ -120,17 +128,11 @@ bool Handshakes::record(const Greeting& greeting) {
 
 ServerSet Handshakes::missing_founders() const {
   if (!identity_.awaits_founders) return 0;
-  ServerSet unknown = 0, unconfirmed = 0;
-  for (const ServerId founder : servers_in(required_founders() & ~self())) {
+  ServerSet unknown = 0;
+  for (const ServerId founder : servers_in(required_founders()))
     if (identity_.storage_of(founder) == 0) unknown |= server_bit(founder);
-    const auto recorded = recorded_by_.find(founder);
-    for (const ServerId server : servers_in(required_founders()))
-      if (recorded == recorded_by_.end() || !recorded->second.contains(server) ||
-          recorded->second.at(server) != identity_.storage_of(server))
-        unconfirmed |= server_bit(founder);
-  }
   // Nobody can confirm while a founder is unknown, so only that one is to blame.
-  return unknown != 0 ? unknown : unconfirmed;
+  return unknown != 0 ? unknown : required_founders() & ~confirmed_;
 }
 
 bool Handshakes::found_if_confirmed() {
@@ -219,10 +221,10 @@ bool Handshakes::tick(uint32_t ticks, const Progress& progress) {
     replies_ |= accepted_ & progress.members;
   }
   if (++periods_ == kPeriodsBeforeWarning && identity_.awaits_founders && !failure_)
-    warn(concat("server ", identity_.server, " is waiting for the other founders of its new cluster (",
-                list_servers(missing_founders()),
-                "); start them and let each reach all the others, or call found_without. If the cluster is "
-                "not new, this is the wrong storage"));
+    warn(
+        concat("server ", identity_.server, " is waiting for the other founders of its new cluster (",
+               list_servers(missing_founders()),
+               "); start them, or call found_without. If the cluster is not new, this is the wrong storage"));
   return true;
 }
 
@@ -233,8 +235,8 @@ std::vector<std::pair<ServerId, Greeting>> Handshakes::take_greetings(const Prog
   for (const ServerId peer : servers_in((requests_ | replies_) & ~self())) {
     const auto decided = peers_decided_.find(peer);
     greetings.emplace_back(
-        peer, Greeting{identity_, is_established(progress), contains(asked, peer), progress.durable_decided,
-                       decided != peers_decided_.end() ? decided->second : 0});
+        peer, Greeting{identity_, is_established(progress), contains(asked, peer), confirmed_,
+                       progress.durable_decided, decided != peers_decided_.end() ? decided->second : 0});
   }
   requests_ = replies_ = 0;
   PAXO_ASSERT(accepted_ == 0 || is_running());

@@ -20,19 +20,21 @@ struct Greeting {
   StorageIdentity sender;
   bool is_established = false;    ///< The sender is or has been a member of a founded cluster.
   bool wants_reply = false;       ///< The sender has not accepted the receiver yet.
+  ServerSet confirmed = 0;        ///< The founders that have recorded all of `sender.storages`.
   LogIndex sender_decided = 0;    ///< The decided index on the sender's disk.
   LogIndex receiver_decided = 0;  ///< The highest `sender_decided` that the receiver has sent.
 };
 template <class A>
 void fields(A& a, Greeting& m) {
-  a(m.sender, m.is_established, m.wants_reply, m.sender_decided, m.receiver_decided);
+  a(m.sender, m.is_established, m.wants_reply, m.confirmed, m.sender_decided, m.receiver_decided);
 }
 
 /// After each start, a replica exchanges greetings with a peer before any other message. It accepts the peer
 /// once both have the same founding settings, and each has recorded the ID of the other's storage.
 ///
 /// A founder also waits until every founder has recorded the same storages as it has, or until a founded
-/// peer has recorded its own. A second cluster can therefore arise only if every founder has a new storage.
+/// peer has recorded its own. Founders pass on what they know, so they need no direct links. A second cluster
+/// can therefore arise only if every founder has a new storage.
 ///
 /// Invariants: a greeting leaves only when the identity in it is durable. A founded replica never changes a
 /// storage ID that it has recorded.
@@ -92,11 +94,11 @@ class Handshakes {
   StorageIdentity identity_;
   uint32_t period_ticks_;
   Logger* logger_;
+  /// While this founder waits: the founders that have recorded all the storages that it has.
+  ServerSet confirmed_;
   uint32_t elapsed_ticks_ = 0;
   uint64_t periods_ = 0;
   ServerSet absent_ = 0;
-  /// While this founder waits: the storages that each agreeing founder has recorded.
-  std::map<ServerId, std::map<ServerId, uint64_t>> recorded_by_;
   ServerSet accepted_ = 0;
   ServerSet greeted_ = 0;      ///< The peers that were accepted at the last take_greetings().
   ServerSet refused_ = 0;      ///< The peers whose last greeting contradicted this replica.

@@ -29,9 +29,9 @@ struct StorageIdentity {
 
   uint8_t version = kVersion;
   ServerId server = 0;  ///< The storage's owner.
-  FoundingSettings founding;
+  FoundingSettings founding = {};
   /// The random ID of each known server's storage, including this one. None is 0.
-  std::map<ServerId, uint64_t> storages;
+  std::map<ServerId, uint64_t> storages = {};
   bool awaits_founders = false;  ///< This founder has yet to learn that all founders agree.
   bool is_migrated = false;      ///< The storage had been used before it got an identity.
   ServerSet unidentified = 0;    ///< The members from before any migration that are not in `storages` yet.
