@@ -55,7 +55,8 @@ class WritePosition {
 /// each configuration.
 inline bool is_older(const PaxosValues& values, const PaxosValues& stored) {
   return values.incarnation < stored.incarnation || values.decided < stored.decided ||
-         (values.configuration == stored.configuration && values.promised < stored.promised);
+         (values.configuration == stored.configuration &&
+          (values.promised < stored.promised || values.accepted < stored.accepted));
 }
 
 /// Discards the entries that `snapshot` covers, which may be more than `storage` holds.
