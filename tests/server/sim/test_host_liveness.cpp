@@ -20,9 +20,9 @@ struct Handover {
   void run(int64_t duration_ms, ServerSet answering, ServerId sends_fragments = 0) {
     for (const int64_t end_ms = runtime.time_ms + duration_ms; runtime.time_ms < end_ms;
          runtime.time_ms += 10) {
-      handover.advance(status, runtime.time_ms);
+      if (handover.active()) handover.advance(status, runtime.time_ms);
       for (const ServerId id : servers_in(answering))
-        handover.probe_answered(id, probes[id], 0, runtime.time_ms);
+        handover.probe_answered(id, probes[id], progress[id], runtime.time_ms);
       handover.heard_from(sends_fragments, runtime.time_ms);
     }
   }
@@ -31,6 +31,7 @@ struct Handover {
   Outcomes outcomes;
   PathCounters paths;
   std::map<ServerId, uint64_t> probes;
+  std::map<ServerId, LogIndex> progress;
   std::vector<ServerId> successors;
   int elections = 0;
   bool commits = true;
@@ -69,6 +70,26 @@ TEST_CASE("handover: a successor that is sending a long message is not deposed")
   CHECK(test.elections == 0);
   test.run(200, 0b100);
   CHECK(test.elections == 1);
+}
+
+TEST_CASE("handover: the old leader waits for a follower that lags, while it answers and time remains") {
+  Handover test;
+  test.run(50, 0b110);
+  test.status = {.leader = 2, .candidates = 0b110, .applied = 7};
+  test.progress = {{2, 7}, {3, 6}};
+  test.run(300, 0b110);
+  REQUIRE(test.handover.active());
+  SUBCASE("it catches up") {
+    test.progress[3] = 7;
+    test.run(30, 0b110);
+  }
+  SUBCASE("it falls silent") {
+    test.run(LeaderHandover::kSilenceMs + 30, 0b010);
+  }
+  SUBCASE("it keeps lagging") {
+    test.run(LeaderHandover::kTimeoutMs, 0b110);
+  }
+  CHECK(test.outcomes.take() == "handover done");
 }
 
 TEST_CASE("a removed server that is added again must repeat its hello") {

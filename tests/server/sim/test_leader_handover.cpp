@@ -9,13 +9,29 @@ using namespace running_cluster;
 
 /// Five servers whose election timeout is much longer than a handover may take.
 struct SlowElections : RunningCluster {
+  static constexpr uint32_t kElectionMs = 4'000;
+
   SlowElections(const Protocol<Payload>* protocol, uint64_t seed)
-      : RunningCluster(protocol, seed, std::vector<ServerSettings>(5, {.election_ms = 4'000})) {
+      : RunningCluster(protocol, seed, std::vector<ServerSettings>(5, {.election_ms = kElectionMs})) {
     for (MachineId machine = 0; machine < 5; ++machine) write(machine);
-    sleep(30 * kSecond);  // With ballot leader election, the servers agree only after a few rounds.
+    REQUIRE(insist("the election", [&] { return has_stable_leader(); }));
     leader = status(0).leader - 1;
     for (MachineId machine = 0; machine < 5; ++machine)
       if (machine != leader) followers.push_back(machine);
+  }
+
+  /// Returns the leader that all servers name, or 0.
+  [[nodiscard]] ServerId agreed_leader() const {
+    for (MachineId machine = 1; machine < 5; ++machine)
+      if (status(machine).leader != status(0).leader) return 0;
+    return status(0).leader;
+  }
+  /// With ballot leader election, a round that began before the servers agreed can still depose the leader.
+  bool has_stable_leader() {
+    const ServerId agreed = agreed_leader();
+    if (agreed == 0) return false;
+    sleep(2 * kMillisecond * kElectionMs);
+    return agreed_leader() == agreed;
   }
 
   bool serves_write_besides(MachineId frozen) {

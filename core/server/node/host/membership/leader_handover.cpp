@@ -24,17 +24,18 @@ void LeaderHandover::enter(State state) {
 }
 
 void LeaderHandover::probe_answered(ServerId from, uint64_t number, LogIndex progress, int64_t now_ms) {
-  if (!liveness_.record_answer(from, number, now_ms) || state_ != State::choosing) return;
+  if (!liveness_.record_answer(from, number, now_ms)) return;
   progress_[from] = progress;
-  step_ms_ = std::min(step_ms_, now_ms + kChoiceMs);
+  if (state_ == State::choosing) step_ms_ = std::min(step_ms_, now_ms + kChoiceMs);
 }
 
 void LeaderHandover::advance(const Status& status, int64_t now_ms) {
   constexpr int64_t kPollMs = 10;
   PAXO_ASSERT(active());
-  if (now_ms >= timeout_ms_) return end({Ending::Kind::unknown, "no other server took over in time"});
+  if (now_ms >= timeout_ms_) return abort("no other server took over in time");
   wake_ms_ = now_ms + kPollMs;
   liveness_.probe(status.candidates, now_ms);
+  if (state_ == State::draining) return drain(status, now_ms);
   const ServerId awaited = is_other(status.leader)         ? status.leader
                            : state_ == State::transferring ? successor_
                                                            : 0;
@@ -65,7 +66,9 @@ void LeaderHandover::commit(const Status& status) {
   } else if (entry_ == Entry::failed) {
     end({Ending::Kind::unknown, "the cluster cannot commit an entry"});
   } else if (entry_ == Entry::committed && is_other(status.leader)) {
-    end({});
+    caught_up_index_ = status.applied;
+    progress_.clear();
+    enter(State::draining);
   } else if (entry_ == Entry::committed && status.leads) {
     caught_up_index_ = status.applied;
     progress_.clear();
@@ -111,6 +114,15 @@ void LeaderHandover::reclaim(const Status& status, int64_t now_ms) {
   actions_.fire_election();
 }
 
+void LeaderHandover::drain(const Status& status, int64_t now_ms) {
+  if (status.leads) return enter(State::committing);
+  for (const ServerId id : servers_in(status.candidates)) {
+    const bool has_caught_up = progress_.contains(id) && progress_.at(id) >= caught_up_index_;
+    if (!has_caught_up && !is_silent(id, now_ms)) return;
+  }
+  end({});
+}
+
 int64_t LeaderHandover::patience_ms(ServerId peer) const {
   return std::max(kSilenceMs, 4 * liveness_.round_trip_ms(peer));
 }
@@ -120,7 +132,7 @@ bool LeaderHandover::is_silent(ServerId peer, int64_t now_ms) const {
 }
 
 void LeaderHandover::abort(const std::string& reason) {
-  if (active()) end({Ending::Kind::unknown, reason});
+  if (active()) end(state_ == State::draining ? Ending{} : Ending{Ending::Kind::unknown, reason});
 }
 
 void LeaderHandover::end(const Ending& ending) {

@@ -3,6 +3,9 @@
 // The successor is chosen by its answers to fresh probes. The handover ends only when an entry has committed
 // under another leader. If the successor falls silent before that, this server tries to take the leadership
 // back and choose again, so that nobody waits for an election timeout.
+//
+// A follower outside that entry's quorum may still need this server's messages to learn of the new leader,
+// and a server that stops discards what it has not sent. So it also waits for the followers that answer.
 #pragma once
 
 #include <cstdint>
@@ -74,6 +77,7 @@ class LeaderHandover {
     choosing,      ///< It waits for answers to probes.
     transferring,  ///< It waits for the successor to become the leader.
     reclaiming,    ///< The successor is silent or stuck, and this server campaigns.
+    draining,      ///< Another server leads, and this one waits for the followers to catch up.
   };
   enum class Entry : uint8_t { unproposed, open, committed, failed };
 
@@ -81,6 +85,7 @@ class LeaderHandover {
   void commit(const Status& status);
   void choose(const Status& status, int64_t now_ms);
   void reclaim(const Status& status, int64_t now_ms);
+  void drain(const Status& status, int64_t now_ms);
   [[nodiscard]] ServerId best_candidate(ServerSet candidates, int64_t now_ms) const;
   /// Returns whether a server that answers could take the successor's place.
   [[nodiscard]] bool has_alternative(const Status& status, int64_t now_ms) const;
@@ -98,7 +103,7 @@ class LeaderHandover {
   State state_ = State::idle;
   uint64_t transitions_ = 0;  ///< Tells the outcome of the current state's entry from earlier ones.
   Entry entry_ = Entry::unproposed;
-  std::map<ServerId, LogIndex> progress_;  ///< The answers since the choice began.
+  std::map<ServerId, LogIndex> progress_;  ///< The answers since choosing or draining began.
   LogIndex caught_up_index_ = 0;
   ServerId successor_ = 0;
   ServerSet passed_over_ = 0;  ///< The successors that answered, but did not take over.
