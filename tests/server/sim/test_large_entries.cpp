@@ -148,15 +148,29 @@ TEST_CASE("large entries: a Multi-Paxos follower soon gives up a lost proposal, 
 TEST_CASE("large entries: a message is a repeat only while the same kind with the same entry is queued") {
   const Payload entry("value"), equal("value");
   RepeatFilter filter;
-  filter.record(1, entry, {.sent = 7});
+  filter.record(1, entry, 100, {.sent = 7});
   filter.update({.sent = 8, .queued = 2});
-  CHECK(filter.is_repeat(1, Payload(entry)));
-  CHECK_FALSE(filter.is_repeat(2, entry));
-  CHECK_FALSE(filter.is_repeat(1, equal));
+  CHECK(filter.is_repeat(1, Payload(entry), 100));
+  CHECK_FALSE(filter.is_repeat(2, entry, 100));
+  CHECK_FALSE(filter.is_repeat(1, equal, 100));
   SUBCASE("it leaves") filter.update({.sent = 8, .queued = 1});
   SUBCASE("the link is replaced") filter.update({.sent = 1, .queued = 1});
-  CHECK_FALSE(filter.is_repeat(1, entry));
+  CHECK_FALSE(filter.is_repeat(1, entry, 100));
   CHECK(filter.empty());
+}
+
+TEST_CASE("large entries: a message that adds entries is a repeat only if its original is long") {
+  constexpr size_t kLong = RepeatFilter::kShortBytes;
+  const Payload entry("value");
+  RepeatFilter filter;
+  filter.record(1, entry, 100, {.sent = 1});
+  filter.update({.sent = 1, .queued = 1});
+  CHECK_FALSE(filter.is_repeat(1, entry, kLong));
+  filter.record(1, entry, kLong, {.sent = 2});
+  filter.update({.sent = 2, .queued = 2});
+  CHECK(filter.is_repeat(1, entry, kLong + 1));
+  filter.update({.sent = 2, .queued = 1});
+  CHECK(filter.is_repeat(1, entry, kLong + 1));
 }
 
 TEST_CASE("large entries: a follower's clock is paused only while bytes keep arriving") {

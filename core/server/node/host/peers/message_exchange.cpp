@@ -84,18 +84,19 @@ void MessageExchange::send_to_peer(const Envelope& message, HostObserver& observ
   // Without a log, the same value goes into the replies to different requests.
   const Payload* entry = traits_.has_log ? protocol_.first_entry_in(message) : nullptr;
   RepeatFilter& filter = repeat_filters_[message.to];
-  if (entry != nullptr && filter.is_repeat(message.kind, *entry))
+  const std::string bytes = protocol_.bytes(message);
+  if (entry != nullptr && filter.is_repeat(message.kind, *entry, bytes.size()))
     return paths_.count(HostPath::repeat_dropped);
   if (const StateName* snapshot = protocol_.state_in(message))
     snapshots_.lagging_peers().offered(message.to, snapshot->position);
   ByteWriter number;
   number.number(++number_, kMessageNumberBytes);
   const uint64_t sent_before = entry != nullptr ? network_.traffic(message.to).sent : 0;
-  network_.send(message.to, buffer_.assign(number.bytes()).append(protocol_.bytes(message)));
+  network_.send(message.to, buffer_.assign(number.bytes()).append(bytes));
   observer.sent(message, number_);
   if (entry == nullptr) return;
   const PeerTraffic link = network_.traffic(message.to);
-  if (link.sent != sent_before) filter.record(message.kind, *entry, link);
+  if (link.sent != sent_before) filter.record(message.kind, *entry, bytes.size(), link);
 }
 
 }  // namespace paxoscope::native

@@ -2,8 +2,14 @@
 
 namespace paxoscope::native {
 
-void RepeatFilter::record(uint8_t kind, const Payload& first_entry, const PeerTraffic& link) {
-  messages_.push_back({link.sent, kind, first_entry});
+bool RepeatFilter::is_repeat(uint8_t kind, const Payload& first_entry, size_t bytes) const {
+  const auto original = newest_.find(key_of(kind, first_entry));
+  if (original == newest_.end()) return false;
+  return bytes <= original->second.bytes || original->second.bytes >= kShortBytes;
+}
+
+void RepeatFilter::record(uint8_t kind, const Payload& first_entry, size_t bytes, const PeerTraffic& link) {
+  messages_.push_back({link.sent, kind, first_entry, bytes});
 }
 
 void RepeatFilter::update(const PeerTraffic& link) {
@@ -14,10 +20,14 @@ void RepeatFilter::update(const PeerTraffic& link) {
   for (; !messages_.empty() && has_left(messages_.front()); messages_.pop_front()) {
     if (indexed_ == 0) continue;
     --indexed_;
-    keys_.erase(key_of(messages_.front().kind, messages_.front().first_entry));
+    const Message& oldest = messages_.front();
+    const auto newest = newest_.find(key_of(oldest.kind, oldest.first_entry));
+    if (newest != newest_.end() && newest->second.number == oldest.number) newest_.erase(newest);
   }
-  for (; indexed_ < messages_.size(); ++indexed_)
-    keys_.insert(key_of(messages_[indexed_].kind, messages_[indexed_].first_entry));
+  for (; indexed_ < messages_.size(); ++indexed_) {
+    const Message& message = messages_[indexed_];
+    newest_.insert_or_assign(key_of(message.kind, message.first_entry), message);
+  }
 }
 
 }  // namespace paxoscope::native
