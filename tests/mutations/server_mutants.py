@@ -90,7 +90,7 @@ SERVER_MUTANTS = {
         "A server with a new data directory takes part without waiting for the other founders.",
         "raft-both",
         {"agreement", "exactly-once", "linearizability", "lost-write"},
-        [unless_mutant(HOST + "startup.cpp", "state_.stored.metadata.founding.pending = true;")],
+        [unless_mutant(HOST + "startup.cpp", "state_.stored.metadata.founding.status.pending = true;")],
     ),
     "segment-dropped-early": Mutant(
         "A WAL file is deleted although the log still has its entries.",

@@ -55,7 +55,7 @@ class RestoreTest(ServerTestCase):
         successor = self.founder("new", 3, ports)
         self.assertEqual(successor.retry("GET", "ready"), "1")
 
-    def test_a_survivor_that_keeps_running_is_blamed(self):
+    def test_a_survivor_that_keeps_running_holds_up_the_restore(self):
         ports = self.peer_ports(3)
         old = self.cluster("old", ports, "--protocol", "omnipaxos")
         backup = self.back_up(old[3])
@@ -64,7 +64,15 @@ class RestoreTest(ServerTestCase):
         options = ("--protocol", "omnipaxos", "--found-without", 3)
         first = self.founder("new", 1, ports, *options, "--restore", backup)
         eventually(lambda: "with another data directory" in first.log())
-        self.check_that_server_3_is_blamed(old[3], [first, self.founder("new", 2, ports, *options)])
+        second = self.founder("new", 2, ports, *options)
+        for server in (first, second):
+            eventually(lambda server=server: "stop the old cluster and then restart it" in server.log())
+        self.assertNotIn(OLD_SERVER_IS_BLAMED, old[3].log())
+        for server in (old[3], first, second):
+            server.kill()
+        first = self.founder("new", 1, ports, *options, "--restore", backup)
+        self.founder("new", 2, ports, *options)
+        self.assertEqual(first.retry("GET", "ready"), "1")
 
     def test_an_old_directory_is_blamed_in_a_cluster_that_was_rebuilt_without_a_backup(self):
         ports = self.peer_ports(3)

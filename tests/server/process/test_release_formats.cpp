@@ -124,7 +124,7 @@ TEST_SUITE("release formats") {
     REQUIRE(found.state == native::FoundRecord::State::whole);
     const auto hello = from_bytes<native::Hello>(found.record.payload);
     REQUIRE(hello);
-    CHECK(hello->has_required_flags());
+    CHECK((hello->incarnation & native::Hello::kRequiredFlags) == native::Hello::kRequiredFlags);
   }
 
   TEST_CASE("a store's snapshot parts in format 2 keep their values, sessions and watched keys") {

@@ -51,6 +51,20 @@ struct Founders : Testbed {
         5 * kSecond);
     return reply;
   }
+  /// Adds a server to a cluster that has taken a write.
+  MachineId join() {
+    const MachineId joiner = cluster.add_machine();
+    cluster.start(joiner, {.join = cluster.address(0)});
+    REQUIRE(read(joiner).text == "monday");
+    return joiner;
+  }
+  /// Writes for long enough that the servers store each other's positions.
+  void keep_writing(MachineId machine, int writes = 4) {
+    for (int count = 0; count < writes; ++count) {
+      sleep(500 * kMillisecond);
+      write(machine);
+    }
+  }
   bool refuses(MachineId machine) { return read(machine).is_transient_refusal(); }
   [[nodiscard]] bool takes_part(MachineId machine) const {
     return cluster.paths(machine)[HostPath::founded] != 0;
@@ -150,9 +164,7 @@ TEST_CASE("founding: a founder that was left out does not wait for a member that
   Founders rig;
   rig.start({0, 1}, {3});
   rig.write(0);
-  const MachineId joiner = rig.cluster.add_machine();
-  rig.cluster.start(joiner, {.join = rig.cluster.address(0)});
-  REQUIRE(rig.read(joiner).text == "monday");
+  rig.join();
   REQUIRE(rig.insist("the removal", [&] {
     rig.call(0, {{"MEMBERS", "REMOVE", "2"}}, 5 * kSecond);
     return ids_of(rig.cluster.status(0).value().members) == 0b1101;
@@ -162,11 +174,24 @@ TEST_CASE("founding: a founder that was left out does not wait for a member that
   CHECK(rig.read(2).text == "monday");
 }
 
+TEST_CASE("founding: a founder that was left out can do without a dead server that has joined") {
+  Founders rig;
+  rig.start({0, 1}, {3});
+  rig.write(0);
+  rig.cluster.crash(rig.join());
+  rig.start({2});
+  CHECK(includes(rig.read(2).text, "waiting for server 4 to meet it"));
+  CHECK(includes(rig.cluster.log(), "restart this server with its ID in --found-without"));
+  rig.cluster.crash(2);
+  rig.start({2}, {4});
+  CHECK(rig.read(2).text == "monday");
+}
+
 TEST_CASE("founding: only a minority of the other founders can be left out") {
   for (const auto& [without, error] :
        {std::pair<std::vector<ServerId>, const char*>{{2, 3}, "leave a majority"},
         {{1}, "names server 1"},
-        {{4}, "names server 4"}}) {
+        {{kMaxServerId + 1}, "only other servers"}}) {
     Founders rig;
     rig.start({0}, without);
     rig.sleep(kSecond);
@@ -186,15 +211,36 @@ TEST_CASE("founding: a running server that has joined prevents its only founder'
   Founders rig(1);
   rig.start({0});
   rig.write(0);
-  const MachineId joiner = rig.cluster.add_machine();
-  rig.cluster.start(joiner, {.join = rig.cluster.address(0)});
-  REQUIRE(rig.read(joiner).text == "monday");
+  rig.join();
   rig.cluster.stop(0);
   rig.sleep(10 * kSecond);
   rig.switch_directories({0});
   CHECK(includes(rig.read(0).text, "known with another data directory at server 2"));
   rig.switch_directories({0});
   CHECK(rig.read(0).text == "monday");
+}
+
+TEST_CASE("founding: a running server prevents a second cluster with other members, or from a backup") {
+  for (const bool restores : {true, false}) {
+    CAPTURE(restores);
+    Founders rig(1);
+    rig.start({0});
+    rig.write(0);
+    Launch wrong = rig.cluster.launch(0);
+    if (restores) {
+      wrong.restore = rig.cluster.back_up(0, rig.call(0, {{"SNAPSHOT"}}, 5 * kSecond).text);
+      REQUIRE(wrong.restore);
+    }
+    rig.join();
+    if (!restores)
+      wrong.peers.push_back({3, "127.0.0.1", rig.cluster.address(rig.cluster.add_machine()).port});
+    rig.cluster.stop(0);
+    rig.sleep(10 * kSecond);
+    rig.cluster.switch_directory(0);
+    rig.cluster.start(0, wrong);
+    CHECK(includes(rig.read(0).text, "known with another data directory at server 2"));
+    CHECK_FALSE(includes(rig.cluster.log(), "stop server 2 and"));
+  }
 }
 
 TEST_CASE("founding: a directory of another cluster with the same IDs and addresses is refused") {
@@ -212,31 +258,81 @@ TEST_CASE("founding: a directory of another cluster with the same IDs and addres
   CHECK(rig.refuses(2));
 }
 
-TEST_CASE("founding: a server that is started from an older copy of its directory stops, at every start") {
+TEST_CASE("founding: an older copy of a directory stops at every start, and the current one never does") {
   for (const Protocol<Payload>* protocol : server_protocols()) {
-    for (const bool restarted_since : {true, false}) {
-      // A register has no commit index, so only a restart shows that its copy is older.
-      if (!restarted_since && !protocol->info().traits.has_log) continue;
+    for (const bool peers_restart : {true, false}) {
       CAPTURE(std::string(protocol->info().id));
-      CAPTURE(restarted_since);
+      CAPTURE(peers_restart);
       Founders rig(3, protocol);
       rig.start({0, 1, 2});
       rig.write(2);
       rig.cluster.copy_directory(2);
-      if (restarted_since) rig.cluster.crash(2);
-      rig.start({2});
-      rig.write(2);
-      rig.sleep(kSecond);
-      rig.switch_directories({2});
-      for (size_t start = 1; start <= 4; ++start) {
-        rig.sleep(kSecond);
-        CHECK(occurrences(rig.exits, "is an older copy") == start);
-        rig.start({2});
+      rig.keep_writing(2);
+      rig.cluster.switch_directory(2);
+      if (peers_restart) {
+        for (const MachineId machine : {0, 1}) rig.cluster.crash(machine);
+        rig.start({0, 1});
       }
+      for (size_t start = 1; start <= 6; ++start) {
+        rig.start({2});
+        rig.sleep(2 * kSecond);
+        CHECK(occurrences(rig.exits, "is an older copy") == start);
+      }
+      rig.exits.clear();
       rig.switch_directories({2});
       CHECK(rig.read(2).text == "monday");
+      CHECK(rig.exits == "");
     }
   }
+}
+
+TEST_CASE("founding: a copy that a peer has not noticed does not lock out the current directory") {
+  for (const Protocol<Payload>* protocol : server_protocols()) {
+    CAPTURE(std::string(protocol->info().id));
+    Founders rig(3, protocol);
+    rig.start({0, 1, 2});
+    rig.keep_writing(2);
+    rig.sleep(kSecond);
+    rig.cluster.copy_directory(2);
+    rig.switch_directories({2});
+    for (int start = 0; start < 3; ++start) {
+      rig.sleep(20 * kMillisecond);
+      rig.cluster.crash(2);
+      rig.start({2});
+    }
+    rig.sleep(100 * kMillisecond);
+    rig.switch_directories({2});
+    CHECK(rig.read(2).text == "monday");
+    CHECK(rig.exits == "");
+  }
+}
+
+TEST_CASE("founding: a majority of older copies stops when the current directory returns, and is kept") {
+  for_protocols_with(&ProtocolTraits::has_log, [](const Protocol<Payload>* protocol) {
+    Founders rig(3, protocol);
+    rig.start({0, 1, 2});
+    rig.write(0);
+    for (const MachineId machine : {1, 2}) rig.cluster.copy_directory(machine);
+    rig.keep_writing(0);
+    rig.cluster.crash(0);
+    rig.switch_directories({1, 2});
+    rig.keep_writing(1, 10);
+    rig.start({0});
+    rig.sleep(2 * kSecond);
+    CHECK(occurrences(rig.exits, "is an older copy") == 2);
+
+    // The copies hold the only record of the writes that they have acknowledged.
+    rig.cluster.crash(0);
+    rig.start({1});
+    rig.sleep(kSecond);
+    CHECK(rig.call(1, {{"SNAPSHOT", "LOCAL"}}, 5 * kSecond).type == ServerReply::Type::string);
+
+    rig.exits.clear();
+    rig.switch_directories({1, 2});
+    rig.start({0});
+    CHECK(rig.read(1).text == "monday");
+    CHECK(rig.exits == "");
+  });
 }
 
 }  // namespace founding_test

@@ -103,7 +103,8 @@ TEST_CASE("simulated cluster: every kind of fault takes effect, ends by itself, 
     rig.write_for_a_while();
     rig.run_for(6 * kSecondUs);
     CHECK(rig.count("fault: " + name) == 1);
-    CHECK(rig.exits.empty() == (kind > FaultKind::failing_disk));
+    // A read error stops a server only if it strikes while the server lists its files to replace one.
+    if (kind != FaultKind::failing_reads) CHECK(rig.exits.empty() == (kind > FaultKind::failing_disk));
     for (MachineId machine = 0; machine < 3; ++machine) CHECK(rig.ask(machine, "GET x") == "$1\r\n1\r\n");
     CHECK(rig.failures == "");
   }

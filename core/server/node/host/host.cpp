@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/text.h"
 #include "node/host/common/deadline.h"
 #include "node/host/peers/peer_notices.h"
 #include "node/host/state/log_entries.h"
@@ -12,6 +13,15 @@
 namespace paxoscope::native {
 
 namespace {
+
+NodeFailure outdated_directory(const NodeOptions& options) {
+  return {
+      concat("the data directory ", options.data,
+             " is an older copy, which lacks writes that the other servers rely on; start this server with "
+             "its current directory. If that is lost, keep this one, and replace the server or restore a "
+             "backup into a new cluster. While the others are stopped, it still starts for SNAPSHOT LOCAL"),
+      true};
+}
 
 Start replica_start(const InitialHostState& initial, uint64_t seed) {
   const NodeOptions& options = initial.options;
@@ -70,7 +80,7 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
                .scheduler = RoundScheduler(ports.runtime, [this] { round(); })},
       roster_(initial.stored.metadata.identity, context_.paths),
       state_(ports.machine, roster_, context_.paths),
-      founding_gate_(initial.stored.metadata.founding),
+      founding_gate_(initial.stored.metadata.founding.status),
       restore_gate_(initial.stored.metadata.restore, state_.backup()),
       replica_(std::move(replica), identity(), context_),
       storage_(context_, ports, limits, replica_, state_,
@@ -83,7 +93,8 @@ Host::Host(InitialHostState initial, std::unique_ptr<Replica<Payload>> replica, 
                 storage_),
       peers_(context_,
              {initial.uses_tls, initial.quorums,
-              AddressBook(address(), initial.moved, initial.stored.metadata.contacts)},
+              AddressBook(address(), initial.moved, initial.stored.metadata.contacts),
+              initial.stored.metadata.founding.positions},
              replica_, roster_, state_, founding_gate_, restore_gate_, storage_.snapshots()),
       membership_(context_, limits, replica_, roster_, state_, storage_.wal(), requests_, peers_.dialer()) {}
 
@@ -122,7 +133,7 @@ void Host::fail_with(NodeFailure failure) {
 void Host::round() {
   if (!running()) return context_.replies.deliver();
   const int64_t now_ms = context_.runtime.now_ms();
-  if (peers_.is_outdated()) return stop_as_outdated(now_ms);
+  if (peers_.is_outdated()) return fail_with(outdated_directory(context_.options));
   if (peers_.advance_founding(now_ms)) take_part(now_ms);
   if (storage_.wal().paused()) {
     // To the protocol, a server with a full disk is paused: it gets no time and no messages.
@@ -131,10 +142,10 @@ void Host::round() {
   } else if (founding_gate_.is_closed()) {
     // To the protocol, a waiting founder is cut off: its messages are lost, and it gets no requests.
     peers_.discard_messages();
-    requests_.reject_until_restored();
+    requests_.reject_if_restore_awaited();
     step_replica(now_ms);
   } else {
-    requests_.reject_until_restored();
+    requests_.reject_if_restore_awaited();
     step_replica(now_ms);
     peers_.send_messages();
     const Result<ServerId, NodeFailure> next_leader = requests_.apply_committed_entries();
@@ -152,14 +163,6 @@ void Host::round() {
   context_.replies.deliver();
   context_.scheduler.wake_at(next_deadline_ms());
   context_.observer->flush();
-}
-
-/// The finding is stored first, because the peers might not notice the copy again after a few more starts.
-void Host::stop_as_outdated(int64_t now_ms) {
-  if (!std::exchange(is_marked_outdated_, true)) storage_.metadata_changed();
-  if (is_metadata_durable() || storage_.wal().paused())
-    return fail_with(outdated_directory(context_.options));
-  write_wal(now_ms);
 }
 
 void Host::take_part(int64_t now_ms) {
@@ -185,13 +188,14 @@ void Host::write_wal(int64_t now_ms) {
   if (peers_.take_quorums_changed()) storage_.metadata_changed();
   if (restore_gate_.take_changed()) storage_.metadata_changed();
   if (founding_gate_.take_changed()) storage_.metadata_changed();
+  if (peers_.take_positions_changed(now_ms)) storage_.metadata_changed();
   if (is_metadata_durable()) peers_.report_stored(*stored_state(), now_ms);
   storage_.write_wal([this] { return metadata(); }, now_ms);
 }
 
 ServerMetadata Host::metadata() const {
   ServerMetadata metadata = {
-      .identity = identity(), .restore = restore_gate_.record(), .founding = founding_gate_.record()};
+      .identity = identity(), .restore = restore_gate_.record(), .founding = {founding_gate_.record()}};
   peers_.record(metadata);
   return metadata;
 }

@@ -48,15 +48,6 @@ std::string rename_option(std::string error, std::string_view flag, std::string_
   return at == std::string::npos ? error : error.replace(at, flag.size(), name);
 }
 
-NodeFailure outdated_directory(const NodeOptions& options) {
-  return {
-      concat("the data directory ", options.data,
-             " is an older copy, which lacks votes or entries that the other servers rely on; start this "
-             "server with its current directory. If that is lost, replace the server, or restore a backup "
-             "into a new cluster"),
-      true};
-}
-
 Startup::Startup(NodeCore::Protocols protocols, const NodeOptions& options, bool uses_tls)
     : protocols_(protocols), state_{options, {}, uses_tls} {
   std::ranges::stable_sort(state_.options.servers, {}, &ServerAddress::id);
@@ -79,7 +70,6 @@ Result<Startup, NodeFailure> Startup::load(NodeCore::Protocols protocols, const 
                 " is missing; keep the directory, and replace this server if the others have a majority, or "
                 "else restore a backup"),
          true});
-  if (stored.metadata.is_outdated) return tl::unexpected<NodeFailure>(outdated_directory(options));
   if (const std::string warning = storage.load_warning(); !warning.empty()) options.warn(warning);
   const auto identified = stored.durable           ? startup.resume()
                           : options.join.port != 0 ? startup.prepare_join(draw_directory_id(runtime))
@@ -148,7 +138,7 @@ Result<void, NodeFailure> Startup::found_cluster(uint64_t directory) {
   if (count_of(identity.first) > kMaxServers)
     return bad_input("a cluster can have at most ", kMaxServers, " servers at a time");
   identity.wanted = identity.first;
-  state_.stored.metadata.founding.pending = true;
+  state_.stored.metadata.founding.status.pending = true;
   return {};
 }
 
@@ -213,17 +203,18 @@ Result<void, NodeFailure> Startup::check_absent_founders() const {
   const NodeOptions& options = state_.options;
   const ServerMetadata& metadata = state_.stored.metadata;
   if (options.found_without.empty()) return {};
-  if (!metadata.founding.pending) {
+  if (!metadata.founding.status.pending) {
     options.warn(
         concat(options.names.found_without,
                " is ignored, because the cluster has been founded; remove it, so that a start in the "
                "wrong directory cannot found another one"));
     return {};
   }
+  // A late founder may have to do without a server that has joined, which it does not know yet.
   for (const ServerId id : options.found_without)
-    if (id == metadata.identity.id || metadata.identity.find(id) == nullptr)
+    if (id == metadata.identity.id || id == 0 || id > kMaxServerId)
       return bad_input(options.names.found_without, " names server ", id,
-                       ", but it may name only other servers in ", options.names.servers);
+                       ", but it may name only other servers, with IDs from 1 to ", kMaxServerId);
   const ServerSet founders = metadata.identity.first;
   if (count_of(founders & ~set_of(options.found_without)) >= majority_of(founders)) return {};
   return bad_input(options.names.found_without, " must leave a majority: at least ", majority_of(founders),

@@ -31,9 +31,6 @@ struct InitialHostState {
 /// node shares with the command line name flags in their errors.
 std::string rename_option(std::string error, std::string_view flag, std::string_view name);
 
-/// Returns the error of a server whose data directory is an older copy (peers/rollback_guard.h).
-NodeFailure outdated_directory(const NodeOptions& options);
-
 class Startup {
  public:
   /// Reads the WAL, and checks that the options agree with it. `protocols` must outlive the result.

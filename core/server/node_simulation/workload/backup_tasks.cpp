@@ -168,6 +168,7 @@ void BackupTasks::restore() {
   is_first_cluster_ = false;
 
   if (machines.size() > 1 && random_.chance_permille(300)) delay_start(machines.front(), machines.back());
+  stop_objector(machines);
   if (!await_restore(backup.values)) return;
   recorder_.begin_history(backup.values);
   clients_.resume_sessions(backup.began, backup.ended);
@@ -182,7 +183,10 @@ std::vector<MachineId> BackupTasks::stop_cluster(size_t next_size) {
   const bool overlooks_one = is_first_cluster_ && played_.warm_up && founders > 1 &&
                              entries.size() == founders && entries.back().is_member() &&
                              random_.chance_permille(300);
-  if (overlooks_one) testbed_.milestones.count(Milestone::old_server_kept_running);
+  if (overlooks_one) {
+    testbed_.milestones.count(Milestone::old_server_kept_running);
+    overlooked_ = entries.back().machine;
+  }
   const bool reuses_addresses = overlooks_one || random_.chance_permille(500);
   std::vector<MachineId> reused;
   for (const ServerEntry& server : entries) {
@@ -204,6 +208,19 @@ void BackupTasks::delay_start(MachineId machine, MachineId other) {
   if (serves_write(testbed_, other))
     testbed_.fail(Check::backup, "a new cluster took a write before the server with --restore had started");
   if (!testbed_.failure()) testbed_.cluster.start(machine, testbed_.cluster.launch(machine));
+}
+
+void BackupTasks::stop_objector(const std::vector<MachineId>& founders) {
+  const auto has_leader = [&] {
+    return testbed_.cluster.status(founders.front()).value_or(NodeStatus{}).leader != 0;
+  };
+  if (!overlooked_ || testbed_.wait_for(has_leader, 2 * kSecond) || testbed_.failure()) return;
+  testbed_.cluster.crash(*overlooked_);
+  overlooked_.reset();
+  for (const MachineId machine : founders) {
+    testbed_.cluster.crash(machine);
+    testbed_.cluster.start(machine, testbed_.cluster.launch(machine));
+  }
 }
 
 bool BackupTasks::await_restore(const std::vector<std::string>& values) {

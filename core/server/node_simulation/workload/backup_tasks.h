@@ -37,6 +37,9 @@ class BackupTasks {
   std::vector<MachineId> stop_cluster(size_t next_size);
   /// Keeps the machine's server down for a while, during which a client tries to write at `other`.
   void delay_start(MachineId machine, MachineId other);
+  /// Stops the old server that was overlooked and restarts the new ones, unless they have founded their
+  /// cluster.
+  void stop_objector(const std::vector<MachineId>& founders);
   /// Reads all keys at any server until one answers, which must be with `values`.
   bool await_restore(const std::vector<std::string>& values);
 
@@ -46,7 +49,8 @@ class BackupTasks {
   HistoryRecorder& recorder_;
   SimulatedClients& clients_;
   Rng random_;
-  std::optional<SavedBackup> backup_;  ///< The newest one of the current cluster.
+  std::optional<SavedBackup> backup_;    ///< The newest one of the current cluster.
+  std::optional<MachineId> overlooked_;  ///< The server that stop_cluster() has left running.
   bool is_first_cluster_ = true;
 };
 

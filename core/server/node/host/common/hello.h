@@ -19,8 +19,8 @@ struct Hello {
   /// Every hello has all of these, and a server of 0.7.0 refuses one without them.
   static constexpr uint32_t kRequiredFlags = 1u << 31 | 1u << 30 | 1u << 27;
   static constexpr uint32_t kHasCommits = 1u << 29, kHasMajority = 1u << 28;  ///< See ConflictParty.
-  /// Set by a register's server. `address.port` then holds its two quorum sizes. No
-  /// release reads that port from a member of a register, whose members are fixed.
+  /// Set by a register's server, only because 0.7.0 requires it. `address.port` holds the two quorum sizes of
+  /// such a server. No release reads that port from a member of a register, whose members are fixed.
   static constexpr uint32_t kHasQuorums = 1u << 26;
   static constexpr uint32_t kAwaitsRestore = 1u << 25;  ///< The cluster is to be restored from a backup.
   /// Set since version 0.7.0, except in a request to join.
@@ -33,9 +33,10 @@ struct Hello {
       "runs a release older than 0.7.0, which cannot work with this one; stop it, and start it with the new "
       "release";
 
-  bool has_required_flags() const { return (incarnation & kRequiredFlags) == kRequiredFlags; }
   /// A request to join looks the same since 0.4.0, so such a server is refused only when it connects.
-  bool is_supported() const { return has_required_flags() && (id == 0 || (incarnation & kSince07) != 0); }
+  bool is_supported() const {
+    return (incarnation & kRequiredFlags) == kRequiredFlags && (id == 0 || (incarnation & kSince07) != 0);
+  }
   bool has_commits() const { return (incarnation & kHasCommits) != 0; }
   bool has_majority() const { return (incarnation & kHasMajority) != 0; }
   /// Returns whether the sender has recorded another data directory for the recipient.

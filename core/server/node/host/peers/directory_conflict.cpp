@@ -44,7 +44,7 @@ std::string explain_directory_conflict(ConflictParty first, ConflictParty second
   return concat(
       "server ", older.id, " knew server ", newer.id, " with another data directory; start server ", newer.id,
       " with its original data directory. If the cluster was restored or rebuilt on purpose, stop server ",
-      older.id, " instead");
+      older.id, " instead, and keep its data directory");
 }
 
 }  // namespace paxoscope::native

@@ -30,11 +30,10 @@ void Founding::peer_admitted(const Hello& hello) {
 
 void Founding::peer_refused(const Hello& hello) {
   const Identity& identity = roster_.identity();
-  if (!gate_.is_closed() || !hello.is_supported() || hello.cluster != identity.cluster ||
-      hello.to != identity.id || !hello.expects_other_than(identity.folder))
-    return;
-  objectors_ |= server_bit(hello.id);
-  if (hello.has_majority()) serving_objectors_ |= server_bit(hello.id);
+  // The peer's protocol and members do not matter, because this server's may be as wrong as its directory.
+  if (gate_.is_closed() && hello.is_supported() && hello.to == identity.id &&
+      hello.expects_other_than(identity.folder))
+    objectors_ |= server_bit(hello.id);
 }
 
 void Founding::peer_connected(ServerId peer) {
@@ -80,16 +79,17 @@ Result<ServerSet, Founding::Obstacle> Founding::try_to_agree(int64_t now_ms) {
   const ServerSet self = server_bit(roster_.self()), founders = roster_.identity().first, met = reporters();
   ServerSet founded = 0;
   for (const ServerId id : servers_in(met)) {
-    const FoundingRecord& record = report_of(id).record;
+    const FoundingStatus& record = report_of(id).record;
     if (record.pending) continue;
     if ((record.cohort & self) != 0 && unconfirmed(server_bit(id), self) == 0) return record.cohort;
     founded |= server_bit(id);
   }
 
   const ServerSet required = required_peers(founded), missing = required & ~met;
-  if (const ServerSet objectors = (founded == 0 ? blocking_objectors(required) : 0) | (objectors_ & missing))
+  // A required peer that has been admitted since has withdrawn its objection.
+  if (const ServerSet objectors = objectors_ & (founded == 0 ? ~required | missing : missing))
     return Blocked(objection_of(objectors));
-  if (missing != 0) return Blocked(waiting_for(missing));
+  if (missing != 0) return Blocked(waiting_for(missing, founded != 0));
   if (founded == 0) {
     if (auto difference = compare_backups(required)) return Blocked(std::move(*difference));
     if (is_listening_ && (required == 0 || (required | self) != founders))
@@ -98,7 +98,8 @@ Result<ServerSet, Founding::Obstacle> Founding::try_to_agree(int64_t now_ms) {
   if (auto conflict = record_directories(required | founded)) return Blocked(std::move(*conflict));
 
   const ServerSet cohort = (required & founders) | self;
-  if (const ServerSet slow = unconfirmed(required | founded, cohort)) return Blocked(waiting_for(slow));
+  if (const ServerSet slow = unconfirmed(required | founded, cohort))
+    return Blocked(waiting_for(slow, founded != 0));
   if (own_.directories != known_directories()) return Blocked({"this server is founding a new cluster"});
   return cohort;
 }
@@ -117,12 +118,6 @@ ServerSet Founding::required_peers(ServerSet founded) const {
     for (const ServerId id : servers_in(report_of(peer).members))
       if (directory_in(report_of(peer).directories, id) != 0) required |= server_bit(id);
   return required & ~server_bit(roster_.self()) & ~set_of(context_.options.found_without);
-}
-
-/// A required peer that objects is never admitted, so only the others have to be counted. A restore is meant
-/// to replace a cluster, so a server that was left over from that one does not prevent it.
-ServerSet Founding::blocking_objectors(ServerSet required) const {
-  return (restore_gate_.record().awaited ? serving_objectors_ : objectors_) & ~required;
 }
 
 std::optional<Founding::Obstacle> Founding::compare_backups(ServerSet peers) const {
@@ -179,8 +174,14 @@ ServerSet Founding::unconfirmed(ServerSet peers, ServerSet cohort) const {
   return found;
 }
 
-Founding::Obstacle Founding::waiting_for(ServerSet missing) const {
+Founding::Obstacle Founding::waiting_for(ServerSet missing, bool is_late) const {
   const NodeOptions& options = context_.options;
+  if (is_late)
+    return {
+        concat("this server is new to a running cluster, and is waiting for ", name_servers(missing),
+               " to meet it"),
+        concat(". Start the missing servers. If one is down for good, restart this server with its ID in ",
+               options.names.found_without)};
   return {concat("this server is new, and is waiting for ", name_servers(missing), " to found the cluster"),
           concat(". If this server has run before, ", options.data,
                  " is the wrong data directory; restart it with the right one. Otherwise start the missing "

@@ -27,7 +27,7 @@ namespace paxoscope::native {
 
 /// What a waiting founder tells its peers, and what they answer.
 struct FoundingReport {
-  FoundingRecord record = {};
+  FoundingStatus record = {};
   /// The IDs of the data directories that the sender has stored, its own included. Server N is at index
   /// N - 1, and 0 stands for none.
   std::vector<uint64_t> directories = {};
@@ -83,11 +83,10 @@ class Founding {
   [[nodiscard]] ServerSet reporters() const;
   [[nodiscard]] const FoundingReport& report_of(ServerId peer) const { return *peers_.at(peer).report; }
   [[nodiscard]] ServerSet required_peers(ServerSet founded) const;
-  [[nodiscard]] ServerSet blocking_objectors(ServerSet required) const;
   [[nodiscard]] std::optional<Obstacle> compare_backups(ServerSet peers) const;
   [[nodiscard]] std::optional<Obstacle> record_directories(ServerSet peers);
   [[nodiscard]] ServerSet unconfirmed(ServerSet peers, ServerSet cohort) const;
-  [[nodiscard]] Obstacle waiting_for(ServerSet missing) const;
+  [[nodiscard]] Obstacle waiting_for(ServerSet missing, bool is_late) const;
   [[nodiscard]] Obstacle objection_of(ServerSet objectors) const;
   [[nodiscard]] std::vector<uint64_t> known_directories() const;
   void open_gate();
@@ -97,11 +96,10 @@ class Founding {
   FoundingGate& gate_;
   RestoreGate& restore_gate_;
 
-  std::map<ServerId, Peer> peers_;   ///< Empty once the gate is open.
-  FoundingReport own_;               ///< As of the last report(), so its directories are durable.
-  ServerSet owed_ = 0;               ///< The peers that get the next report.
-  ServerSet objectors_ = 0;          ///< They know this server's ID with another data directory.
-  ServerSet serving_objectors_ = 0;  ///< Those of them whose cluster has a majority.
+  std::map<ServerId, Peer> peers_;  ///< Empty once the gate is open.
+  FoundingReport own_;              ///< As of the last report(), so its directories are durable.
+  ServerSet owed_ = 0;              ///< The peers that get the next report.
+  ServerSet objectors_ = 0;         ///< They know this server's ID with another data directory.
   std::optional<int64_t> began_ms_;
   bool is_listening_ = true;
   int64_t next_report_ms_ = kImmediately;

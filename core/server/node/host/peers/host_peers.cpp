@@ -23,8 +23,7 @@ HostPeers::HostPeers(HostContext& context, Setup setup, LocalReplica& replica, R
       admission_(roster, founding_gate, quorums_, dialer_, context.network, context.traits.reconfigures,
                  context.options.tell, context.paths),
       founding_(context, roster, founding_gate, restore_gate),
-      rollback_guard_(roster.identity(), replica->durable().facts().decided, context.runtime,
-                      context.network),
+      rollback_guard_(context, roster.identity(), replica, setup.positions),
       gossip_(std::move(setup.addresses), roster, dialer_, context.network, context.options.tell,
               context.paths) {}
 
@@ -126,7 +125,7 @@ void HostPeers::record(ServerMetadata& metadata) const {
   metadata.used_tls = uses_tls_;
   metadata.contacts = gossip_.contacts();
   metadata.quorums = quorums_.recorded();
-  metadata.is_outdated = is_outdated();
+  metadata.founding.positions = rollback_guard_.record();
 }
 
 void HostPeers::report(NodeMetrics& metrics) const {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "node/host/common/deadline.h"
 #include "node/host/common/hello.h"
@@ -33,6 +34,7 @@ class HostPeers {
     bool uses_tls;
     RegisterQuorums quorums;
     AddressBook addresses;
+    std::vector<DirectoryProgress> positions;
   };
 
   HostPeers(HostContext& context, Setup setup, LocalReplica& replica, Roster& roster,
@@ -81,6 +83,8 @@ class HostPeers {
   void maintain(int64_t now_ms);
   /// Returns whether the quorum sizes that record() writes have changed since the last call.
   bool take_quorums_changed() { return quorums_.take_changed(); }
+  /// Returns whether the positions that record() writes are to be stored with the replica's write.
+  bool take_positions_changed(int64_t now_ms) { return rollback_guard_.take_changed(now_ms); }
   /// Tells the peers what this server has stored. Requires that `stored` and all metadata are durable.
   void report_stored(const Durable<Payload>& stored, int64_t now_ms);
   [[nodiscard]] int64_t deadline_ms() const;

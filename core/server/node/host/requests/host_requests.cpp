@@ -172,7 +172,7 @@ void HostRequests::reject_for_full_disk() {
   unordered_.reject_unsent(wal_.pause_reason());
 }
 
-void HostRequests::reject_until_restored() {
+void HostRequests::reject_if_restore_awaited() {
   if (restore_gate_.refusal()) writes_.reject_unsent(*local_read_refusal());
 }
 

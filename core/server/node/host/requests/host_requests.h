@@ -60,8 +60,9 @@ class HostRequests {
 
   /// Ends the requests that the replica does not have. It takes the place of the replica's step.
   void reject_for_full_disk();
-  /// Ends the writes that the replica does not have, if a restore is awaited.
-  void reject_until_restored();
+  /// Ends the writes that the replica does not have, if a restore is awaited. While the cluster is not
+  /// founded yet, their clients are told that instead.
+  void reject_if_restore_awaited();
   /// Hands the queued requests to the replica, before its step.
   void submit(int64_t now_ms);
   /// Asks for another round if the step has ended the batch for which submit() held writes back.
