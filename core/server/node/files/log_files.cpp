@@ -18,7 +18,7 @@ constexpr const char* kEnding = ".log";
 // The records have the same layout in all versions. Version 2 may hold log entries that a reader of version 1 would silently ignore.
 // Version 3 also stores which peers have been upgraded to it. Version 4 may hold the records of multipaxos/slot_changes.h.
 // Version 5 also stores a register's quorum sizes and the state of a restore, and a file may continue the one before it.
-// Version 6 also stores whether the cluster has been founded, and whether the directory is an older copy.
+// Version 6 also stores whether the cluster has been founded, and the positions of its data directories.
 constexpr std::string_view kVersion = "paxoscope log 6", kFifthLogVersion = "paxoscope log 5";
 constexpr std::string_view kFourthLogVersion = "paxoscope log 4", kThirdLogVersion = "paxoscope log 3";
 constexpr std::string_view kSecondLogVersion = "paxoscope log 2", kFirstLogVersion = "paxoscope log 1";

@@ -17,8 +17,8 @@ constexpr ServerSet kUnusedServerSet = 0;
 std::string encode_checkpoint(const ServerMetadata& metadata, std::string_view durable) {
   ByteWriter out;
   out(metadata.identity, durable, metadata.used_tls, kUnusedServerSet, metadata.contacts, kUnusedServerSet,
-      metadata.restore, metadata.omitted_to, metadata.quorums.read, metadata.quorums.write, metadata.founding,
-      metadata.is_outdated);
+      metadata.restore, metadata.omitted_to, metadata.quorums.read, metadata.quorums.write,
+      metadata.founding);
   return out.take();
 }
 
@@ -29,7 +29,7 @@ std::string encode_changes(const ServerMetadata* metadata, std::string_view chan
   out(changes);
   if (metadata != nullptr)
     out(metadata->contacts, kUnusedServerSet, metadata->restore, metadata->quorums.read,
-        metadata->quorums.write, metadata->founding, metadata->is_outdated);
+        metadata->quorums.write, metadata->founding);
   return out.take();
 }
 
@@ -52,7 +52,7 @@ Result<void> RecoveredState::replay(std::string_view record, bool is_checkpoint,
   if (is_checkpoint && !in.done()) in(metadata.omitted_to);
   if (has_metadata && !in.done()) in(metadata.quorums.read, metadata.quorums.write);
   // Format 5 ends here.
-  if (has_metadata && !in.done()) in(metadata.founding, metadata.is_outdated);
+  if (has_metadata && !in.done()) in(metadata.founding);
   if (!in.done()) return fail("a record cannot be decoded");
   if (!is_checkpoint) return durable ? durable->apply(replica_bytes) : fail("its first record is missing");
 

@@ -27,7 +27,6 @@ struct ServerMetadata {
   /// The checkpoint is an outline, whose entries up to this index are no-ops. Stored only in checkpoints.
   LogIndex omitted_to = 0;
   FoundingRecord founding = {};
-  bool is_outdated = false;  ///< A peer has shown that this directory is an older copy.
 };
 
 /// `durable` comes from Durable::bytes().
