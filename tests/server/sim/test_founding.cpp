@@ -321,6 +321,11 @@ TEST_CASE("founding: a majority of older copies stops when the current directory
     rig.sleep(2 * kSecond);
     CHECK(occurrences(rig.exits, "is an older copy") == 2);
 
+    // They have committed more than the current directories, so their positions no longer give them away.
+    rig.start({1, 2});
+    rig.sleep(2 * kSecond);
+    CHECK(occurrences(rig.exits, "is an older copy") == 4);
+
     // The copies hold the only record of the writes that they have acknowledged.
     rig.cluster.crash(0);
     rig.start({1});

@@ -133,7 +133,7 @@ void Host::fail_with(NodeFailure failure) {
 void Host::round() {
   if (!running()) return context_.replies.deliver();
   const int64_t now_ms = context_.runtime.now_ms();
-  if (peers_.is_outdated()) return fail_with(outdated_directory(context_.options));
+  if (peers_.is_outdated()) return stop_as_outdated(now_ms);
   if (peers_.advance_founding(now_ms)) take_part(now_ms);
   if (storage_.wal().paused()) {
     // To the protocol, a server with a full disk is paused: it gets no time and no messages.
@@ -163,6 +163,14 @@ void Host::round() {
   context_.replies.deliver();
   context_.scheduler.wake_at(next_deadline_ms());
   context_.observer->flush();
+}
+
+/// The finding is stored first, because the peers might not notice the copy at its next start.
+void Host::stop_as_outdated(int64_t now_ms) {
+  if (!std::exchange(is_stopping_as_outdated_, true)) storage_.metadata_changed();
+  if (is_metadata_durable() || storage_.wal().paused())
+    return fail_with(outdated_directory(context_.options));
+  write_wal(now_ms);
 }
 
 void Host::take_part(int64_t now_ms) {

@@ -108,6 +108,7 @@ class Host {
        const HostLimits& limits);
 
   void round();
+  void stop_as_outdated(int64_t now_ms);
   void take_part(int64_t now_ms);
   void step_replica(int64_t now_ms);
   void write_wal(int64_t now_ms);
@@ -119,6 +120,7 @@ class Host {
 
   HostObserver no_observer_;
   std::optional<NodeFailure> failure_;
+  bool is_stopping_as_outdated_ = false;
 
   // Each of these refers only to those above it. The storage reports upwards through two callbacks.
   HostContext context_;

@@ -12,10 +12,12 @@ RollbackGuard::RollbackGuard(HostContext& context, const Identity& identity, con
                              const std::vector<DirectoryProgress>& stored)
     : context_(context), identity_(identity), replica_(replica) {
   for (const DirectoryProgress& progress : stored) {
-    if (progress.server == identity.id)
-      register_position_ = progress.position;
-    else
+    if (progress.server != identity.id)
       peers_[progress.server] = progress;
+    else if (progress.directory == identity.folder)
+      exposing_reminder_ = progress;
+    else
+      register_position_ = progress.position;
   }
   const uint64_t position = context.traits.has_log ? replica->durable().facts().decided : register_position_;
   own_ = {identity.id, identity.folder, context.runtime.random(), position, position};
@@ -24,6 +26,7 @@ RollbackGuard::RollbackGuard(HostContext& context, const Identity& identity, con
 // --- From the network
 
 void RollbackGuard::peer_connected(ServerId peer) {
+  is_outdated_ = is_outdated_ || exposing_reminder_;
   uninformed_ |= server_bit(peer);
   remind(peer);
 }
@@ -51,7 +54,10 @@ void RollbackGuard::receive_progress(ServerId from, DirectoryProgress progress) 
 }
 
 void RollbackGuard::receive_reminder(const DirectoryProgress& progress) {
-  is_outdated_ = is_outdated_ || own_.has_lost(progress);
+  if (!own_.has_lost(progress)) return;
+  is_outdated_ = true;
+  // A copy that has taken writes may have a high enough position at its next start to pass for the original.
+  if (own_.position > own_.initial_position) exposing_reminder_ = progress;
 }
 
 // --- In a round
@@ -86,6 +92,7 @@ void RollbackGuard::announce(LogIndex committed, int64_t now_ms) {
 std::vector<DirectoryProgress> RollbackGuard::record() const {
   std::vector<DirectoryProgress> all;
   if (register_position_ != 0) all.push_back({.server = identity_.id, .position = register_position_});
+  if (exposing_reminder_) all.push_back(*exposing_reminder_);
   for (const auto& [id, progress] : peers_)
     if (progress.position != 0 && contains(identity_.wanted, id)) all.push_back(progress);
   return all;

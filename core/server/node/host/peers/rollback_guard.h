@@ -58,6 +58,8 @@ class RollbackGuard {
   std::map<ServerId, DirectoryProgress> peers_;
   std::map<ServerId, uint64_t>
       reported_copies_;  ///< The process of each peer that was last logged as a copy.
+  /// Has shown that this directory is a copy. It is stored, and stops the server whenever a peer connects.
+  std::optional<DirectoryProgress> exposing_reminder_;
   uint64_t register_position_ = 0;
   std::optional<uint64_t> last_write_;  ///< The log's length, or the number of a register's write.
   ServerSet uninformed_ = 0;            ///< The peers that have connected since the last announcement.
