@@ -196,8 +196,9 @@ void Host::write_wal(int64_t now_ms) {
   if (peers_.take_quorums_changed()) storage_.metadata_changed();
   if (restore_gate_.take_changed()) storage_.metadata_changed();
   if (founding_gate_.take_changed()) storage_.metadata_changed();
-  if (peers_.take_positions_changed(now_ms)) storage_.metadata_changed();
   if (is_metadata_durable()) peers_.report_stored(*stored_state(), now_ms);
+  // Only between writes, and after the report: on a slow disk, the metadata would otherwise never be durable.
+  if (stored_state() != nullptr && peers_.take_positions_changed(now_ms)) storage_.metadata_changed();
   storage_.write_wal([this] { return metadata(); }, now_ms);
 }
 
