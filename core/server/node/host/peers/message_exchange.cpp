@@ -84,9 +84,13 @@ void MessageExchange::send_to_peer(const Envelope& message, HostObserver& observ
   // Without a log, the same value goes into the replies to different requests.
   const Payload* entry = traits_.has_log ? protocol_.first_entry_in(message) : nullptr;
   RepeatFilter& filter = repeat_filters_[message.to];
+  const auto is_repeat = [&](size_t size) {
+    return entry != nullptr && filter.is_repeat(message.kind, *entry, size);
+  };
+  // The repeat of a long original is dropped whatever its size, and is too costly to encode.
+  if (is_repeat(SIZE_MAX)) return paths_.count(HostPath::repeat_dropped);
   const std::string bytes = protocol_.bytes(message);
-  if (entry != nullptr && filter.is_repeat(message.kind, *entry, bytes.size()))
-    return paths_.count(HostPath::repeat_dropped);
+  if (is_repeat(bytes.size())) return paths_.count(HostPath::repeat_dropped);
   if (const StateName* snapshot = protocol_.state_in(message))
     snapshots_.lagging_peers().offered(message.to, snapshot->position);
   ByteWriter number;
