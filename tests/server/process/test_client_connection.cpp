@@ -302,6 +302,19 @@ TEST_SUITE("client connection") {
     }
   }
 
+  TEST_CASE("a client whose input never ends is served again soon after a failure") {
+    Bench bench;
+    bench.send("INCR a\nGET a\n");
+    bench.unread_input = true;
+    bench.answer(0, "-TRYAGAIN no leader\r\n");
+    bench.read_replies();
+    for (const size_t started : {1, 2}) {
+      bench.connection.check_timeouts(0);
+      bench.send("INCR b\n");
+      CHECK(bench.started.size() == started);
+    }
+  }
+
   TEST_CASE("a command that is encoded in place has the bytes of its Request") {
     std::string encoded = "left over from the previous command";
     for (const size_t size : {0, 9, 10, 99, 100, 70'000}) {

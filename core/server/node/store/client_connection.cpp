@@ -233,7 +233,9 @@ Commands::Answer ClientConnection::reserve_reply(size_t bound, const CommandChar
   const uint64_t number = replies_.reserve(bound, charge);
   report_memory();
   return [this, number](std::string&& reply) {
-    if (reply.starts_with('-') && blocked_ && uses_store_ && reports_outage(reply)) pipeline_failed_ = true;
+    if (reply.starts_with('-') && blocked_ && uses_store_ && reports_outage(reply) &&
+        !std::exchange(pipeline_failed_, true))
+      checks_since_failure_ = 0;
     drop_if_unaffordable(number, reply);
     fill_reply(number, std::move(reply));
   };
@@ -392,6 +394,8 @@ void ClientConnection::close() {
 }
 
 void ClientConnection::check_timeouts(int64_t now_ms) {
+  // The input of a streaming client never ends, but the outage does.
+  if (pipeline_failed_ && ++checks_since_failure_ >= 2) pipeline_failed_ = false;
   if (state_ == State::lingering) {
     if (now_ms - input_ms_ > kLingerMs) close();
   } else if (!output().empty() || awaits_socket_) {

@@ -167,8 +167,9 @@ class ClientConnection final : private ReplyScheduler {
 
   bool blocked_ = false;          ///< The input starts with a whole command, which may not start yet.
   bool pipeline_failed_ = false;  ///< A command failed in an outage, and input has been waiting ever since.
-  Kind kind_ = Kind::local;       ///< The kind of the commands in flight.
-  bool uses_store_ = false;       ///< The commands in flight read, write or watch keys.
+  uint32_t checks_since_failure_ = 0;  ///< The calls of check_timeouts() since `pipeline_failed_` was set.
+  Kind kind_ = Kind::local;            ///< The kind of the commands in flight.
+  bool uses_store_ = false;            ///< The commands in flight read, write or watch keys.
   TransactionQueue transaction_;
   std::string watch_in_flight_;  ///< The WATCH command that awaits its reply, as a RESP array.
 
