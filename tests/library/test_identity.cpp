@@ -244,6 +244,19 @@ TEST_SUITE("library identity") {
     CHECK(cluster.failure(1) == "");
   }
 
+  TEST_CASE("a leftover server of another cluster does not stop a member that starts") {
+    OperatedCluster other;
+    for (const ServerId pid : {1U, 4U}) REQUIRE(other.start(Config::with(1, pid, {5 - pid}).value()) == "");
+    other.run();
+    OperatedCluster cluster = founded_cluster();
+    for (const ServerId pid : {2U, 3U}) cluster.stop(pid);
+    cluster.swap_disk(4, other.disks[4]);
+    REQUIRE(cluster.start(Config::with(1, 4, {1}).value()) == "");
+    cluster.start_founders({1});
+    cluster.run();
+    CHECK(cluster.failure(1) == "");
+  }
+
   TEST_CASE("a removed server's ID cannot return with a new storage") {
     OperatedCluster cluster = founded_cluster();
     REQUIRE(cluster.at(1).propose_reconfiguration({1, 2}));
@@ -371,13 +384,16 @@ TEST_SUITE("library identity") {
   }
 
   TEST_CASE("random mistakes never fork the log, even while the cluster is being founded") {
+    uint64_t seeds_that_decide = 0;
     for (uint64_t seed = 1; seed <= effort(20'000, 2000, 150); ++seed) {
       CAPTURE(seed);
       OperatedCluster cluster(seed);
       cluster.fault_permille = 200;
       std::map<ServerId, Disk> kept;
       for (int step = 0; step < 40; ++step) operate(cluster, step, true, kept);
+      if (!cluster.decided().empty()) ++seeds_that_decide;
     }
+    CHECK(seeds_that_decide >= 10);
   }
 
   TEST_CASE("once random mistakes are undone, the cluster has all that it had decided, and continues") {
