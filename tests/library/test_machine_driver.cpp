@@ -169,8 +169,9 @@ TEST_SUITE("library") {
     Counting& driver = cluster.start(1);
     cluster.start(2);
     REQUIRE(driver.append(1).wait().reply == "2");
-    CHECK(driver.open_session().wait().state == FutureState::cancelled);
-    CHECK(driver.append({1, 1}, 1).wait().refusal.ends_with("3"));
+    const AppendResult early = driver.open_session().wait();
+    CHECK(early.state == FutureState::cancelled);
+    CHECK(early.refusal.ends_with("3"));
     cluster.start(3);
     CHECK(test::eventually([&] { return driver.open_session().wait().state == FutureState::resolved; }));
   }

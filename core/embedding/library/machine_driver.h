@@ -69,7 +69,15 @@ class MachineDriver {
   /// replies, the least recently used session expires.
   AppendFuture open_session() {
     return log_->enqueue([this](const AppendFuture& future) {
-      if (!cancel_until_upgraded(future)) propose(future, runner_.entry_for_new_session());
+      const ServerSet older = log_->async_.server().unidentified_members();
+      if (older == 0) return propose(future, runner_.entry_for_new_session());
+      // A member of 0.7.0 could not decode the entry.
+      log_->track(
+          future,
+          fail(concat(
+              "sessions need 0.8.0 or later on every member; upgrade and start, or remove, these servers: ",
+              detail::list_servers(older))),
+          true);
     });
   }
 
@@ -130,24 +138,10 @@ class MachineDriver {
 
   AppendFuture submit(std::optional<CommandId> id, T command) {
     return log_->enqueue([this, id, command = std::move(command)](const AppendFuture& future) {
-      if (id && cancel_until_upgraded(future)) return;
       const Result<MachineEntry> entry = runner_.entry_for(command, id);
       if (!entry) return log_->track(future, fail(entry.error().text), false);
       propose(future, *entry);
     });
-  }
-
-  /// Cancels a session's request, and returns true, while a member might be unable to decode its entry.
-  bool cancel_until_upgraded(const AppendFuture& future) {
-    const ServerSet older = log_->async_.server().unidentified_members();
-    if (older != 0)
-      log_->track(
-          future,
-          fail(concat(
-              "sessions need 0.8.0 or later on every member; upgrade and start, or remove, these servers: ",
-              detail::list_servers(older))),
-          true);
-    return older != 0;
   }
 
   void propose(const AppendFuture& future, const MachineEntry& entry) {
