@@ -24,7 +24,7 @@ void add_common_serve_options(CLI::App& command, ServeArguments& to, uint32_t ma
       "Stored in the data directory on the first start.");
   command.add_option(
       "--found-without", to.found_without,
-      "Found a new cluster without these servers of --peers (IDs, separated by commas), which can start\n"
+      "Found a new cluster without these absent servers (IDs, separated by commas), which can start\n"
       "later. Pass it to all the others, on their first start only. Default: wait for every server.");
   command.add_option(
       "--at", to.at,
