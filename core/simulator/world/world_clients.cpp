@@ -72,7 +72,8 @@ void World::share_timestamp(const ChosenTimestamp& chosen) {
   clients_.keep_timestamp(chosen);
   const auto is_attempt = [&](const OpenFuture& open) { return open.command.client == chosen.client && open.command.number == chosen.number; };
   for (uint32_t position = 0; position < hosts_.size(); ++position)
-    if (Host& host = hosts_[position]; std::ranges::any_of(host.futures, is_attempt)) host.server->adopt_timestamp(chosen);
+    if (Host& host = hosts_[position]; std::any_of(host.futures.begin(), host.futures.end(), is_attempt))
+      host.server->adopt_timestamp(chosen);
 }
 
 bool World::propose_at(Host& host, const Command& command) {
