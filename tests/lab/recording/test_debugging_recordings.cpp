@@ -79,7 +79,7 @@ TEST_SUITE("debugging a recording") {
   TEST_CASE("a library's recording has the five views, the leaders, watches and reasons") {
     const auto recording = record_partition();
     const std::pair<Subject, const char*> expected[] = {
-        {Subject::election, "A has had no heartbeat reply from the leader, C, in this round."},
+        {Subject::election, "B has had no heartbeat reply from the leader, C, in this round."},
         {Subject::leader_change, "B takes over, and keeps its own log.\nC steps down.\ny is deleted at C."},
         {Subject::logs, "have accepted x, so it is chosen."},
         {Subject::futures, "C cancels its future for y."},
