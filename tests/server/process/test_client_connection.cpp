@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/rng.h"
+#include "base/text.h"
 #include "node/store/client_connection.h"
 #include "node/store/command_entry.h"
 
@@ -278,7 +279,7 @@ TEST_SUITE("client connection") {
       bench.send("INCR a\nGET a\nMULTI\nINCR b\nEXEC\nPING\n");
       bench.answer(0, failure);
       const std::string refusal = "-UNAVAILABLE not executed, because an earlier command has just failed\r\n";
-      CHECK(bench.read_replies().ends_with(refusal + "+OK\r\n+QUEUED\r\n" + refusal + "+OK\r\n"));
+      CHECK(bench.read_replies().ends_with(concat(refusal, "+OK\r\n+QUEUED\r\n", refusal, "+OK\r\n")));
       bench.send("INCR c\nGET c\n");
       bench.answer(1, "-ERR value is not an integer\r\n");
       CHECK(bench.started == Strings{"INCR a", "INCR c", "GET c"});

@@ -57,7 +57,8 @@ TEST_CASE("class list: names and tables are read as spreadsheets and LMSs save t
 
 TEST_CASE("class list: a number that a spreadsheet has formatted is not misread") {
   CHECK(students_in("Anna Li;1 017\nBo Ek;1 018") == "Anna Li=1 017; Bo Ek=1 018");
-  for (const std::string text : {"Name,ID\nAnna Li,2.021E+11", "Bo Ek;18\nAnna Li;2,021E+11", "Name,ID\nAnna Li,2.021e+11"})
+  for (const std::string text :
+       {"Name,ID\nAnna Li,2.021E+11", "Bo Ek;18\nAnna Li;2,021E+11", "Name,ID\nAnna Li,2.021e+11"})
     CHECK_MESSAGE(students_in(text).find("may have lost digits") != std::string::npos, text);
 }
 
