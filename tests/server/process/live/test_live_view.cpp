@@ -295,6 +295,7 @@ TEST_CASE("live: cluster outlives a killed server, restarts it, and cleans up") 
 
   Viewer viewer(port + 1'999);
   viewer.line_with({R"("s":1,)", R"("k":"state")"});
+  await_write(port + 1'001, "founded", "1");  // Until then, the cluster needs every server.
   ::kill(first, SIGKILL);
   CHECK(!cluster.line_with("(A) was killed by signal 9").empty());
   await_write(port + 1'001, "x", "1");
