@@ -185,10 +185,10 @@ void Handshakes::refuse(const Greeting& greeting, const Progress& progress) {
       !is_established(progress) && !is_peer_replaced && (is_replaced || is_in_conflict_with_founders);
   const bool is_outvoted = !has_met_majority_ && contains(progress.members & rejected_by_, peer.server) &&
                            !has_majority_of(progress.members, ~rejected_by_);
+  const bool is_sole_founder = (identity_.founding.members | progress.members) == self();
   // A sole founder, or one that did without this peer, has founded a second cluster under an old ID.
-  const bool is_second_cluster =
-      greeting.is_established && is_replaced && !is_peer_replaced &&
-      (progress.members == self() || contains(identity_.founding.members, peer.server));
+  const bool is_second_cluster = greeting.is_established && is_replaced && !is_peer_replaced &&
+                                 (is_sole_founder || contains(identity_.founding.members, peer.server));
   if (gives_way || is_outvoted || is_second_cluster) stop(explain_own_conflict(identity_, peer));
 }
 
